@@ -2,8 +2,9 @@
 
 use crate::deck::{HEADER, build, built, inputs, page};
 use std::collections::BTreeMap;
-use synod::deck::caption::{CaptionRoles, Captions, Sanitizer};
+use synod::deck::caption::{CaptionRoles, Captions};
 use synod::deck::pictures::SceneNames;
+use synod::deck::sanitizer::Sanitizer;
 use synod::deck::slides::{self, Slide};
 use synod::diagnostic::{Diagnostics, Source};
 

@@ -5,6 +5,7 @@
 //! resulting HTML then goes through a sanitizer, which knows HTML better than our checks do, so the
 //! page is safe even if a check misses something.
 
+use crate::deck::ROLES;
 use crate::deck::code::{coloured, escaped};
 use crate::deck::filler::clean;
 use crate::deck::formula;
@@ -12,22 +13,17 @@ use crate::deck::image::Image;
 use crate::deck::markdown::{self, Markdown};
 use crate::deck::pasted::COLUMN;
 use crate::deck::quotes::Quotes;
+use crate::deck::sanitizer::Sanitizer;
 use crate::deck::web;
 use crate::diagnostic::help::Help;
 use crate::diagnostic::{Diagnostic, Diagnostics, Place, Severity, Source, suggest};
 use crate::table::translation::Translation;
 use crate::table::tsv::Cell;
-use ammonia::UrlRelative;
 use math_core::MathDisplay;
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, LinkType, Options, Parser, Tag, TagEnd};
 use std::borrow::Cow;
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 use std::ops::Range;
-
-/// The roles that have a colour in every deck. Each is a CSS class on every page.
-pub const ROLES: [&str; 7] = [
-    "client", "server", "primary", "replica", "proposer", "acceptor", "learner",
-];
 
 /// The roles whose colours can be used in captions: `<span class='proposer'>`.
 #[derive(Clone, Debug)]
@@ -96,72 +92,10 @@ const NESTED_MAX: usize = 16;
 /// The maximum length of the name of an image for which we look, in characters.
 const FILE_NAME_MAX: usize = 500;
 
-/// The tags of running text, tables and code.
-const TAGS: &str = "\
-    a b blockquote br code del em hr i li ol p pre s small span strong sub sup table tbody td th \
-    thead tr u ul";
 /// The tags of words that authors may write themselves.
 const WORD_TAGS: [&str; 9] = ["b", "del", "em", "i", "s", "strong", "sub", "sup", "u"];
 /// The languages of code blocks that other programs draw as diagrams.
 const DIAGRAMS: [&str; 6] = ["d2", "dot", "graphviz", "mermaid", "plantuml", "puml"];
-/// The tags of formulas.
-const MATH_TAGS: &str = "\
-    math menclose mfrac mi mmultiscripts mn mo mover mpadded mphantom mprescripts mroot mrow \
-    mspace msqrt msub msubsup msup mtable mtd mtext mtr munder munderover";
-/// The attributes of formulas. None of them has a meaning outside of them.
-const MATH_ATTRIBUTES: &str = "\
-    accent accentunder display displaystyle form height largeop linethickness lspace mathcolor \
-    mathvariant maxsize minsize movablelimits notation rspace scriptlevel stretchy symmetric \
-    width";
-/// The classes of cells in tables.
-const CELL_CLASSES: [&str; 3] = ["left", "center", "right"];
-
-/// The allow-list that every caption goes through. It is built once and used for all captions.
-pub struct Sanitizer(ammonia::Builder<'static>);
-
-impl Sanitizer {
-    /// Allows the classes in [`ROLES`], a few tags for running text, and formulas.
-    #[expect(
-        clippy::new_without_default,
-        reason = "there is no default among allow-lists"
-    )]
-    pub fn new() -> Sanitizer {
-        let mut builder = ammonia::Builder::empty();
-        let cells = ["td", "th"].map(|tag| (tag, HashSet::from(CELL_CLASSES)));
-
-        // Only formulas have styles of their own. The policy of a page allows exactly those.
-        let math = MATH_TAGS
-            .split(' ')
-            .map(|tag| (tag, HashSet::from(["style"])));
-        let attributes = [
-            ("a", HashSet::from(["href"])),
-            ("ol", HashSet::from(["start"])),
-        ];
-        let classes = cells.into_iter().chain([("span", HashSet::from(ROLES))]);
-
-        builder
-            .tags(TAGS.split(' ').chain(MATH_TAGS.split(' ')).collect())
-            .clean_content_tags(HashSet::from(["script", "style"]))
-            .tag_attributes(attributes.into_iter().chain(math).collect())
-            .generic_attributes(MATH_ATTRIBUTES.split(' ').collect())
-            .allowed_classes(classes.collect())
-            .url_schemes(HashSet::from(web::SCHEMES))
-            .url_relative(UrlRelative::Custom(Box::new(page_of_a_deck)))
-            .link_rel(None);
-
-        Sanitizer(builder)
-    }
-}
-
-/// Accepts a relative address if it names a file next to the page, without a host or folder.
-fn page_of_a_deck(address: &str) -> Option<Cow<'_, str>> {
-    let name = address.split('#').next().unwrap_or_default();
-    let plain = name
-        .bytes()
-        .all(|byte| byte.is_ascii_alphanumeric() || b".-".contains(&byte));
-    (plain && name.ends_with(".html")).then_some(Cow::Borrowed(address))
-}
-
 /// A caption, ready for a page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Caption {
@@ -286,7 +220,7 @@ fn read_as(
     let events = reader.events()?;
     let mut html = String::with_capacity(cell.text.len() * 2);
     pulldown_cmark::html::push_html(&mut html, events.into_iter());
-    let html = web::in_new_tabs(&captions.sanitizer.0.clean(&tidy(&html)).to_string());
+    let html = web::in_new_tabs(&captions.sanitizer.clean(&tidy(&html)));
 
     // Now that the text is safe, its images go to their places.
     let mut parts = html.trim_end().split(IMAGE);

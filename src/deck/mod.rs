@@ -16,6 +16,7 @@ mod pasted;
 pub mod photo;
 pub mod pictures;
 mod quotes;
+pub mod sanitizer;
 pub mod settings;
 pub mod slides;
 mod web;
@@ -30,6 +31,11 @@ use crate::table::keyed::Placed;
 use crate::table::tsv::Cell;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+
+/// The roles that have a colour in every deck. Each is a CSS class on every page.
+pub const ROLES: [&str; 7] = [
+    "client", "server", "primary", "replica", "proposer", "acceptor", "learner",
+];
 
 /// The texts of a deck.
 #[derive(Debug)]

@@ -381,7 +381,7 @@ fn drum(r: i32) -> Group {
 #[cfg(test)]
 mod tests {
     use super::{COLOURS, LOOKS, Looks};
-    use crate::deck::caption::ROLES;
+    use crate::deck::ROLES;
 
     fn looks(roles: &[&str]) -> Looks {
         let roles: Vec<String> = roles.iter().map(ToString::to_string).collect();

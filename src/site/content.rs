@@ -1,8 +1,9 @@
 //! Turns the files of a deck into words, scenes and search results, and into templates: the
 //! built-in ones and the deck's own.
 
-use crate::deck::caption::{self, Caption, Captions, Images, Sanitizer};
+use crate::deck::caption::{self, Caption, Captions, Images};
 use crate::deck::pictures::SceneNames;
+use crate::deck::sanitizer::Sanitizer;
 use crate::deck::settings::{self, RoleSettings, Settings};
 use crate::deck::slides::Slide;
 use crate::deck::{self, Deck};

@@ -1,0 +1,159 @@
+//! Removes everything from captions that is not allowed in them.
+
+use crate::deck::{ROLES, web};
+use ammonia::UrlRelative;
+use std::borrow::Cow;
+use std::collections::HashSet;
+
+/// The tags of running text, tables and code.
+const TAGS: &str = "\
+    a b blockquote br code del em hr i li ol p pre s small span strong sub sup table tbody td th \
+    thead tr u ul";
+/// The tags of formulas.
+const MATH_TAGS: &str = "\
+    math menclose mfrac mi mmultiscripts mn mo mover mpadded mphantom mprescripts mroot mrow \
+    mspace msqrt msub msubsup msup mtable mtd mtext mtr munder munderover";
+/// The attributes of formulas. None of them has a meaning outside of them.
+const MATH_ATTRIBUTES: &str = "\
+    accent accentunder display displaystyle form height largeop linethickness lspace mathcolor \
+    mathvariant maxsize minsize movablelimits notation rspace scriptlevel stretchy symmetric \
+    width";
+/// The classes of cells in tables.
+const CELL_CLASSES: [&str; 3] = ["left", "center", "right"];
+
+/// The allow-list that every caption goes through. It is built once and used for all captions.
+pub struct Sanitizer(ammonia::Builder<'static>);
+
+impl Sanitizer {
+    /// Allows the classes in [`ROLES`], a few tags for running text, and formulas.
+    #[expect(
+        clippy::new_without_default,
+        reason = "there is no default among allow-lists"
+    )]
+    pub fn new() -> Sanitizer {
+        let mut builder = ammonia::Builder::empty();
+        let cells = ["td", "th"].map(|tag| (tag, HashSet::from(CELL_CLASSES)));
+
+        // Only formulas have styles of their own. The policy of a page allows exactly those.
+        let math = MATH_TAGS
+            .split(' ')
+            .map(|tag| (tag, HashSet::from(["style"])));
+        let attributes = [
+            ("a", HashSet::from(["href"])),
+            ("ol", HashSet::from(["start"])),
+        ];
+        let classes = cells.into_iter().chain([("span", HashSet::from(ROLES))]);
+
+        builder
+            .tags(TAGS.split(' ').chain(MATH_TAGS.split(' ')).collect())
+            .clean_content_tags(HashSet::from(["script", "style"]))
+            .tag_attributes(attributes.into_iter().chain(math).collect())
+            .generic_attributes(MATH_ATTRIBUTES.split(' ').collect())
+            .allowed_classes(classes.collect())
+            .url_schemes(HashSet::from(web::SCHEMES))
+            .url_relative(UrlRelative::Custom(Box::new(page_of_a_deck)))
+            .link_rel(None);
+
+        Sanitizer(builder)
+    }
+
+    /// Removes everything from a text that is not allowed.
+    pub fn clean(&self, html: &str) -> String {
+        if is_plain(html) {
+            html.to_string()
+        } else {
+            self.0.clean(html).to_string()
+        }
+    }
+}
+
+/// Accepts a relative address if it names a file next to the page, without a host or folder.
+fn page_of_a_deck(address: &str) -> Option<Cow<'_, str>> {
+    let name = address.split('#').next().unwrap_or_default();
+    let plain = name
+        .bytes()
+        .all(|byte| byte.is_ascii_alphanumeric() || b".-".contains(&byte));
+    (plain && name.ends_with(".html")).then_some(Cow::Borrowed(address))
+}
+
+/// Whether there is nothing to remove or to repair: there are only paragraphs, lists and words with
+/// stress, and each ends where it should. Most texts are so simple, and to parse them as a browser
+/// does takes longer than everything else about them.
+fn is_plain(html: &str) -> bool {
+    // These would be written in another way.
+    if html.contains(['&', '\u{a0}', '\r']) {
+        return false;
+    }
+
+    let mut open: Vec<&str> = Vec::new();
+    for part in html.split('<').skip(1) {
+        let Some((tag, _)) = part.split_once('>') else {
+            return false;
+        };
+        let is_right = match tag.strip_prefix('/') {
+            Some(closed) => open.pop() == Some(closed),
+            None => may_contain(open.last().copied(), tag),
+        };
+
+        if !is_right {
+            return false;
+        }
+        if !tag.starts_with('/') {
+            open.push(tag);
+        }
+    }
+    open.is_empty()
+}
+
+/// Whether a tag can be directly inside another one, or outside of all, without a browser closing
+/// that one first.
+fn may_contain(outer: Option<&str>, tag: &str) -> bool {
+    match tag {
+        "p" | "ul" => matches!(outer, None | Some("li")),
+        "li" => outer == Some("ul"),
+        "em" | "strong" | "code" => matches!(outer, Some("p" | "li" | "em" | "strong")),
+        _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Sanitizer, is_plain};
+
+    /// Parts of texts, right and wrong.
+    const PARTS: [&str; 12] = [
+        "a", "\n", "&amp;", "<p>", "</p>", "<em>", "</em>", "</code>", "<ul>", "</ul>", "<li>",
+        "</li>",
+    ];
+
+    #[test]
+    fn a_text_counts_as_plain_only_if_nothing_would_change() {
+        let sanitizer = Sanitizer::new();
+        let is_kept = |html: &str| sanitizer.0.clean(html).to_string() == html;
+
+        let mut n_plain = 0;
+        for mut nth in 0..PARTS.len().pow(5) {
+            let mut html = String::new();
+            while nth > 0 {
+                html.push_str(PARTS[nth % PARTS.len()]);
+                nth /= PARTS.len();
+            }
+            if is_plain(&html) {
+                n_plain += 1;
+                assert!(is_kept(&html), "{html}");
+            }
+        }
+        assert!(n_plain > 100, "{n_plain}");
+
+        for html in [
+            "<p>\"One\" <em>two <strong><code>three</code></strong></em></p>\n",
+            "<ul>\n<li>One\n<ul>\n<li>two</li>\n</ul>\n</li>\n</ul>\n",
+            "<ul>\n<li>\n<p>One</p>\n</li>\n</ul>\n",
+        ] {
+            assert!(is_plain(html) && is_kept(html), "{html}");
+        }
+        for html in ["<p class=a>a</p>", "<p>a\u{a0}b</p>", "<b>a</b>", "a <"] {
+            assert!(!is_plain(html), "{html}");
+        }
+    }
+}
