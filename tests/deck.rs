@@ -58,5 +58,5 @@ pub fn built(inputs: &Inputs) -> Site {
 
 /// The page called `name`, as text.
 pub fn page(site: &Site, name: &str) -> String {
-    String::from_utf8(site.files[name].clone()).expect("pages are text")
+    site.files[name].text()
 }

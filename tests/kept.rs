@@ -131,10 +131,8 @@ fn text(page: &str) -> String {
         .collect()
 }
 
-fn pages(site: &Site) -> impl Iterator<Item = (&String, std::borrow::Cow<'_, str>)> {
-    site.files
-        .iter()
-        .map(|(name, page)| (name, String::from_utf8_lossy(page)))
+fn pages(site: &Site) -> impl Iterator<Item = (&String, String)> {
+    site.files.iter().map(|(name, page)| (name, page.text()))
 }
 
 /// The texts between these two.
@@ -290,7 +288,7 @@ fn kept_styles_scripts_and_themes_have_an_effect() {
         let deck = read(&folder);
         let site = built(&deck);
         let picture = site::picture(&deck, ("loans", None), &mut Diagnostics::new());
-        let mut all: String = pages(&site).map(|(_, page)| page.into_owned()).collect();
+        let mut all: String = pages(&site).map(|(_, page)| page).collect();
         all.extend(picture.map(|picture| picture.svg));
         let front = site::front(
             &deck.templates,
@@ -301,7 +299,7 @@ fn kept_styles_scripts_and_themes_have_an_effect() {
         all.extend(
             front
                 .iter()
-                .flat_map(|front| pages(front).map(|(_, page)| page.into_owned())),
+                .flat_map(|front| pages(front).map(|(_, page)| page)),
         );
         let own = |folder: &'static str| {
             let files = deck

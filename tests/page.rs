@@ -244,7 +244,7 @@ search every order of 2 processes
 /// A slide loads in a moment, even on a phone.
 #[test]
 fn no_page_of_our_deck_is_heavy() {
-    for (name, bytes) in built(&shipped()).files {
+    for (name, bytes) in built(&shipped()).all_bytes() {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
         encoder
             .write_all(&bytes)
@@ -369,7 +369,7 @@ fn the_deck_we_ship_has_no_mistakes_and_a_picture_on_every_slide() {
         .iter()
         .filter(|(name, _)| *name != "present.html")
     {
-        let page = String::from_utf8_lossy(bytes);
+        let page = bytes.text();
         assert!(page.contains("<svg"), "{name} has no picture");
         // These are the ways in which a page could load something, and inline handlers and styles,
         // which its policy forbids.

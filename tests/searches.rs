@@ -685,9 +685,7 @@ fn a_scene_shows_a_run_in_which_something_never_happens() {
         .files
         .iter()
         .filter(|(path, _)| path.ends_with(".html"));
-    let pages: Vec<String> = pages
-        .map(|(_, bytes)| String::from_utf8_lossy(bytes).into_owned())
-        .collect();
+    let pages: Vec<String> = pages.map(|(_, page)| page.text()).collect();
     for told in [
         "From here on, these steps repeat forever.",
         "✕ “Nobody starves” does not hold: the same steps",
@@ -742,11 +740,7 @@ fn a_story_may_end_in_a_loop() {
     };
     let (site, messages) = build(&deck(UNFAIR, &scene("\"process(3).state = waiting\"")));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    let pages: Vec<_> = site
-        .files
-        .values()
-        .map(|it| String::from_utf8_lossy(it))
-        .collect();
+    let pages: Vec<_> = site.files.values().map(|it| it.text()).collect();
     for told in [
         "From here on, these steps repeat forever.",
         "the same steps repeat forever",
@@ -926,10 +920,7 @@ fn a_scene_shows_a_run_after_which_something_is_impossible() {
     let (site, messages) = build(&deck(FORKS, scene));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let shown = |site: &Site| {
-        let pages = site
-            .files
-            .values()
-            .map(|it| String::from_utf8_lossy(it).into_owned());
+        let pages = site.files.values().map(|it| it.text());
         pages
             .filter(|it| it.contains("✕ Forks 1 and 2 are taken, and nobody has both."))
             .count()
@@ -981,9 +972,7 @@ fn a_wrong_line_exists_only_where_a_scene_puts_it_in() {
             .files
             .iter()
             .filter(|(path, _)| path.ends_with(".html"));
-        pages
-            .map(|(_, bytes)| String::from_utf8_lossy(bytes).into_owned())
-            .collect::<String>()
+        pages.map(|(_, page)| page.text()).collect::<String>()
     };
     let without = page("");
     assert!(without.contains("<u>newest</u>") && !without.contains("<u>latest</u>"));

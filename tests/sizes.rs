@@ -214,8 +214,8 @@ fn notes_never_reach_a_page() {
         "{}0\tA\tB\t1\t0\t1\t0\tremember the milk\n",
         HEADER.replace('\n', "\tnotes:string\n")
     );
-    for (name, bytes) in built(&inputs(table.as_bytes(), "")).files {
-        assert!(!String::from_utf8_lossy(&bytes).contains("milk"), "{name}");
+    for (name, page) in built(&inputs(table.as_bytes(), "")).files {
+        assert!(!page.text().contains("milk"), "{name}");
     }
 }
 

@@ -125,7 +125,7 @@ fn headings(table: &str) -> Vec<String> {
     let scenes = "[scene.lock]\ncast = { client = 1 }\n[scene.vote]\ncast = { client = 2 }\n";
     let site = built(&inputs(table.as_bytes(), scenes));
     let pages = site.files.iter().filter_map(|(name, page)| {
-        let page = String::from_utf8_lossy(page);
+        let page = page.text();
         let (_, heading) = page.split_once("<h1>")?;
         let (heading, _) = heading.split_once("</h1>")?;
         let is_slide = page.contains("data-slide=");

@@ -227,7 +227,7 @@ fn what_a_spreadsheet_hides_is_not_published() {
     assert!(
         site.files
             .values()
-            .all(|file| !String::from_utf8_lossy(file).contains("answer is B"))
+            .all(|file| !file.text().contains("answer is B"))
     );
     assert!(
         messages.contains("slides.xlsx, A3") && messages.contains("1 warning"),

@@ -100,7 +100,7 @@ fn a_lesson_is_made_without_a_disk() {
     );
     let site = site.expect("it has no mistakes");
     let folder = archive::folder(&site.title);
-    let expected = archive::zip(&folder, &site.title, &site.all_files()).expect("it is small");
+    let expected = archive::zip(&folder, &site.title, site.all_bytes()).expect("it is small");
     assert!(made == [(format!("{folder}.zip"), expected)].into());
 }
 

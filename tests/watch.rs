@@ -5,6 +5,7 @@ use crate::command::deck;
 use crate::deck::{HEADER, build, inputs};
 use crate::suite::sized;
 use crate::watched::{PATIENCE, Watched};
+use std::borrow::Cow;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -550,11 +551,11 @@ fn shows(watched: &Watched, site: Option<&Site>, [mistakes, warnings]: &[String;
         .and_then(|data| data.lines().next());
     let said: serde_json::Value =
         serde_json::from_str(json.unwrap_or_default()).unwrap_or_default();
-    let is_written = |(name, page): (&String, &Vec<u8>)| {
+    let is_written = |(name, page): (String, Cow<'_, [u8]>)| {
         let path = watched.folder.path().join("dist").join(name);
         fs::read(path).is_ok_and(|written| written == *page)
     };
     said["mistakes"] == *mistakes
         && said["warnings"] == *warnings
-        && site.is_none_or(|site| site.files.iter().all(is_written))
+        && site.is_none_or(|site| site.all_bytes().all(is_written))
 }

@@ -35,10 +35,7 @@ fn english() -> String {
 fn page(deck: &Inputs) -> (String, String) {
     let (site, messages) = build(deck);
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    (
-        String::from_utf8_lossy(&site.files["1.html"]).into_owned(),
-        messages,
-    )
+    (site.files["1.html"].text(), messages)
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Turns the files of a site into one archive to give away: the same files, the same bytes.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read, Write};
 use zip::result::{ZipError, ZipResult};
@@ -24,16 +25,13 @@ const FOLDER_BYTES_MAX: usize = 100;
 /// # Errors
 ///
 /// If the archive were too large for the format.
-pub fn zip(
+pub fn zip<'f>(
     folder: &str,
     title: &str,
-    files: &BTreeMap<String, impl AsRef<[u8]>>,
+    files: impl IntoIterator<Item = (String, Cow<'f, [u8]>)>,
 ) -> ZipResult<Vec<u8>> {
-    let guide = guide(title);
-    let files = files
-        .iter()
-        .map(|(name, bytes)| (name.as_str(), bytes.as_ref()));
-    packed(folder, [(GUIDE, guide.as_bytes())].into_iter().chain(files))
+    let guide = (GUIDE.to_string(), guide(title).into_bytes().into());
+    packed(folder, [guide].into_iter().chain(files))
 }
 
 /// A ZIP archive with only these files, in one folder.
@@ -42,18 +40,20 @@ pub fn zip(
 ///
 /// If the archive were too large for the format.
 pub fn pack(folder: &str, files: &Files) -> ZipResult<Vec<u8>> {
-    packed(
-        folder,
-        files
-            .iter()
-            .map(|(name, bytes)| (name.as_str(), bytes.as_slice())),
-    )
+    packed(folder, each(files))
+}
+
+/// The name and the bytes of each file.
+pub fn each(files: &Files) -> impl Iterator<Item = (String, Cow<'_, [u8]>)> {
+    files
+        .iter()
+        .map(|(name, bytes)| (name.clone(), bytes.into()))
 }
 
 /// Every file carries the date 1980-01-01, the earliest that the format knows.
 fn packed<'a>(
     folder: &str,
-    files: impl Iterator<Item = (&'a str, &'a [u8])>,
+    files: impl Iterator<Item = (String, Cow<'a, [u8]>)>,
 ) -> ZipResult<Vec<u8>> {
     let options = SimpleFileOptions::default()
         .compression_method(CompressionMethod::Deflated)
@@ -63,7 +63,7 @@ fn packed<'a>(
 
     for (name, bytes) in files {
         archive.start_file(format!("{folder}/{name}"), options)?;
-        archive.write_all(bytes)?;
+        archive.write_all(&bytes)?;
     }
 
     Ok(archive.finish()?.into_inner())
@@ -160,7 +160,7 @@ fn is_port(name: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{folder, is_ours, zip};
+    use super::{each, folder, is_ours, zip};
     use std::collections::BTreeMap;
     use std::io::{Cursor, Read};
 
@@ -171,8 +171,11 @@ mod tests {
             ("index.html".to_string(), Vec::new()),
         ]
         .into();
-        let bytes = zip("a-deck", "A deck", &files).expect("it is small");
-        assert_eq!(bytes, zip("a-deck", "A deck", &files).expect("it is small"));
+        let bytes = zip("a-deck", "A deck", each(&files)).expect("it is small");
+        assert_eq!(
+            bytes,
+            zip("a-deck", "A deck", each(&files)).expect("it is small")
+        );
         let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).expect("it is an archive");
         let mut text = String::new();
         for (name, bytes) in &files {
@@ -211,12 +214,7 @@ mod tests {
 
     #[test]
     fn an_archive_of_ours_is_known_until_somebody_adds_a_file() {
-        let ours = zip(
-            &"x".repeat(100),
-            "A deck",
-            &BTreeMap::<String, Vec<u8>>::new(),
-        )
-        .expect("it is small");
+        let ours = zip(&"x".repeat(100), "A deck", []).expect("it is small");
         assert!(is_ours(&ours));
         for other in [
             &ours[..20],

@@ -82,7 +82,7 @@ pub fn site(
     }
     if let Some(files) = studio {
         let place = options.out.join(STUDIO);
-        Output::prepare(&place, Purpose::Deck, &files, options.quiet)?.publish()?;
+        Output::prepare(&place, Purpose::Deck, archive::each(&files), options.quiet)?.publish()?;
     }
     let changes = publish(options, front)?;
     text.push_str(&files_told(options, &changes));
@@ -179,7 +179,7 @@ fn make_one(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
     if site.card.change {
         let archive = archive::pack(&archive::folder(&site.title), &sources)
             .map_err(|error| Failure::Machine(error.to_string()))?;
-        site.files.insert(SOURCES.to_string(), archive);
+        site.files.insert(SOURCES.to_string(), archive.into());
     }
     previews::add(options, &mut site, true)?;
     Ok(site)

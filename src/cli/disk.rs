@@ -173,12 +173,14 @@ pub fn clear_drafts(folder: &Path) {
     }
 }
 
-/// Makes a folder, and those around it, unless it exists.
-pub fn make_folder(folder: &Path) -> Result<(), Failure> {
+/// Makes a folder, and those around it, unless it exists. Returns whether it is new.
+pub fn make_folder(folder: &Path) -> Result<bool, Failure> {
     if is_folder(folder)? {
-        return Ok(());
+        return Ok(false);
     }
-    fs::create_dir_all(folder).map_err(|error| failure("make the folder", folder, &error))
+    fs::create_dir_all(folder)
+        .map(|()| true)
+        .map_err(|error| failure("make the folder", folder, &error))
 }
 
 /// Describes a system error: what was tried, the path, and a remedy.

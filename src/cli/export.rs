@@ -23,9 +23,10 @@ pub fn tla(options: &Options, name: &str, folder: &Path) -> Result<(), Failure> 
 
     let written = tla::export(name, &program);
     let names: Vec<&str> = written.iter().map(|(file, _)| file.as_str()).collect();
-    let bytes = |(file, text): &(String, String)| (file.clone(), text.clone().into_bytes());
-    let files = written.iter().map(bytes).collect();
-    Output::prepare(folder, Purpose::Export, &files, options.quiet)?.publish()?;
+    let files = written
+        .iter()
+        .map(|(file, text)| (file.clone(), text.as_bytes().into()));
+    Output::prepare(folder, Purpose::Export, files, options.quiet)?.publish()?;
 
     say(
         options,

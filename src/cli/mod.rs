@@ -227,12 +227,7 @@ fn write(options: &Options, site: &Site) -> Result<OutputChanges, Failure> {
 
 /// Writes drafts of the pages of a deck, and of its translations, which have a folder each.
 fn prepare(options: &Options, site: &Site) -> Result<Output, Failure> {
-    Output::prepare(
-        &options.out,
-        Purpose::Deck,
-        &site.all_files(),
-        options.quiet,
-    )
+    Output::prepare(&options.out, Purpose::Deck, site.all_bytes(), options.quiet)
 }
 
 /// Moves drafts to their places, and warns about pages that somebody has edited.
@@ -253,7 +248,7 @@ fn zip(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<(), Fail
 
     let folder = archive::folder(&site.title);
     let file = file.unwrap_or_else(|| PathBuf::from(format!("{folder}.zip")));
-    let bytes = archive::zip(&folder, &site.title, &site.all_files())
+    let bytes = archive::zip(&folder, &site.title, site.all_bytes())
         .map_err(|error| Failure::Machine(format!("cannot pack the deck: {error}")))?;
 
     may_be_replaced(&file, "an archive", archive::is_ours)?;

@@ -6,15 +6,18 @@
 //! removed. Whenever a command is killed, it therefore leaves only files that the next one
 //! recognizes as ours.
 //!
-//! We rename files inside an existing folder. Replacing the whole folder at once would avoid the
-//! intermediate states, but a server or container that has the folder open would keep seeing the
-//! old one.
+//! In an existing folder, we rename each file. Replacing the whole folder at once is faster and
+//! avoids the intermediate states, but a server or container that has the folder open would keep
+//! seeing the old one. So we only do that with a folder that the command itself has just made.
 
 use crate::cli::disk::{self, failure};
 use crate::cli::record::FileRecord;
 use crate::cli::{Failure, complain};
-use std::collections::BTreeMap;
+use same_file::Handle;
+use std::borrow::Cow;
+use std::collections::BTreeSet;
 use std::fs::{self, File, TryLockError};
+use std::io;
 use std::path::{Component, Path, PathBuf};
 use tempfile::TempDir;
 
@@ -26,6 +29,9 @@ const MARKS: [&str; 4] = [
     "\\* Written by `synod export",
     "\\* search ",
 ];
+
+/// What a failure before the first change adds to its message.
+const UNCHANGED: &str = "nothing was changed";
 
 /// All slides in one file.
 const SINGLE: &str = "deck.html";
@@ -82,60 +88,112 @@ impl OutputChanges {
 pub struct Output {
     changes: OutputChanges,
     folder: PathBuf,
-    list: PathBuf,
+    /// Whether this command has made the folder, and no other one has written to it first.
+    is_new: bool,
+    purpose: Purpose,
     /// Our files before and after the command.
     ours: [FileRecord; 2],
     drafts: TempDir,
-    _lock: Option<File>,
+    _lock: Option<Handle>,
 }
 
 impl Output {
     /// Writes drafts of those files that the folder does not have yet. Creates the folder if
     /// necessary, and waits until no other command writes to it.
-    pub fn prepare(
+    pub fn prepare<'f>(
         folder: &Path,
         purpose: Purpose,
-        files: &BTreeMap<String, impl AsRef<[u8]>>,
+        files: impl IntoIterator<Item = (String, Cow<'f, [u8]>)>,
         quiet: bool,
     ) -> Result<Output, Failure> {
-        disk::make_folder(folder)?;
+        let is_made = disk::make_folder(folder)?;
         let lock = lock(folder, quiet);
-
         disk::clear_drafts(folder);
+        let is_new = is_made && fs::read_dir(folder).is_ok_and(|mut all| all.next().is_none());
 
-        let list = folder.join(purpose.list());
-        let text = disk::read_output(&list)?.unwrap_or_default();
-        let earlier = FileRecord::parse(&String::from_utf8_lossy(&text));
-        let mut changes = compare(folder, purpose, files, &earlier)?;
-
-        let others = earlier.without(files);
-        let mut next = FileRecord::of(files);
-        match purpose {
-            Purpose::Export => next = others.and(&next),
-            Purpose::Deck => changes.add_unneeded(folder, &earlier, &others),
-        }
-
-        let unchanged = |failure: Failure| failure.and("nothing was changed");
-        let drafts =
-            disk::drafts_in(folder).map_err(|error| unchanged(failure("write", folder, &error)))?;
-        for name in &changes.written {
-            let bytes = files[name].as_ref();
-            disk::draft(&drafts, folder, Path::new(name), bytes).map_err(unchanged)?;
-            // The pages of a translation have a folder of their own.
-            if let Some((around, _)) = name.rsplit_once('/') {
-                disk::make_folder(&folder.join(around))?;
-            }
-        }
-
-        let (folder, ours) = (folder.to_path_buf(), [earlier, next]);
-        Ok(Output {
-            changes,
-            folder,
-            list,
-            ours,
+        let list = disk::read_output(&folder.join(purpose.list()))?.unwrap_or_default();
+        let earlier = FileRecord::parse(&String::from_utf8_lossy(&list));
+        let drafts = disk::drafts_in(folder)
+            .map_err(|error| failure("write", folder, &error).and(UNCHANGED))?;
+        let mut output = Output {
+            changes: OutputChanges::default(),
+            folder: folder.to_path_buf(),
+            is_new,
+            purpose,
+            ours: [earlier, FileRecord::default()],
             drafts,
             _lock: lock,
-        })
+        };
+
+        // Each file is in memory only until its draft is on the disk.
+        let mut foreign = Vec::new();
+        for (name, bytes) in files {
+            output.add(name, &bytes, &mut foreign)?;
+        }
+        none_foreign(&foreign)?;
+
+        output.add_earlier();
+        if !is_new {
+            output.make_folders()?;
+        }
+        Ok(output)
+    }
+
+    /// Writes a draft of a file, unless the folder has the same one. If it would replace one that
+    /// somebody else wrote, that one is added to `foreign`.
+    fn add(
+        &mut self,
+        name: String,
+        bytes: &[u8],
+        foreign: &mut Vec<PathBuf>,
+    ) -> Result<(), Failure> {
+        let [earlier, next] = &mut self.ours;
+        next.add(&name, bytes);
+
+        let there = if self.is_new {
+            None
+        } else {
+            read(&self.folder, &name)?
+        };
+        match there {
+            Some(there) if there == bytes => return Ok(()),
+            Some(there) if earlier.has(&name) && !earlier.holds(&name, &there) => {
+                match self.purpose {
+                    Purpose::Deck => self.changes.edited.push(name.clone()),
+                    Purpose::Export => foreign.push(self.folder.join(&name)),
+                }
+            }
+            Some(there) if !earlier.has(&name) && !is_marked(&there) => {
+                foreign.push(self.folder.join(&name));
+            }
+            _ => {}
+        }
+
+        let drafted = disk::draft(&self.drafts, &self.folder, Path::new(&name), bytes);
+        drafted.map_err(|failure| failure.and(UNCHANGED))?;
+        self.changes.written.push(name);
+        Ok(())
+    }
+
+    /// Decides what becomes of earlier files that are not among the new ones.
+    fn add_earlier(&mut self) {
+        let [earlier, next] = &mut self.ours;
+        let others = earlier.without(next);
+        match self.purpose {
+            Purpose::Export => *next = others.and(next),
+            Purpose::Deck => self.changes.add_unneeded(&self.folder, earlier, &others),
+        }
+    }
+
+    /// Makes the folders inside the folder. The pages of a translation have one of their own.
+    fn make_folders(&self) -> Result<(), Failure> {
+        let names = self.changes.written.iter();
+        let inside = names.filter_map(|name| Some(name.rsplit_once('/')?.0));
+
+        for folder in inside.collect::<BTreeSet<&str>>() {
+            disk::make_folder(&self.folder.join(folder))?;
+        }
+        Ok(())
     }
 
     /// Moves the files to their places, and removes those that are no longer needed.
@@ -144,6 +202,14 @@ impl Output {
         let [earlier, next] = &self.ours;
         if self.changes.written.is_empty() && earlier == next {
             return Ok(self.changes);
+        }
+
+        // A new folder may have got files by now, such as the decks of a site.
+        if self.is_new {
+            if self.replace_folder().is_ok() {
+                return Ok(self.changes);
+            }
+            self.make_folders()?;
         }
 
         // Until everything is in its place, the list has the old files and the new ones.
@@ -167,43 +233,35 @@ impl Output {
         Ok(self.changes)
     }
 
+    /// Puts the folder of drafts in the place of an empty one. Fails if there is anything in it, or
+    /// if the system cannot do that. Then nothing has changed.
+    fn replace_folder(&self) -> io::Result<()> {
+        let drafts = self.drafts.path();
+        let [_, next] = &self.ours;
+        fs::write(drafts.join(self.purpose.list()), next.print())?;
+        fs::set_permissions(drafts, fs::metadata(&self.folder)?.permissions())?;
+
+        // The drafts are inside the folder, so they first have to leave it.
+        let beside = disk::drafts_in(disk::folder_of(&self.folder))?;
+        let moved = beside.path().join("new");
+        fs::rename(drafts, &moved)?;
+        fs::rename(&moved, &self.folder).inspect_err(|_| {
+            let _ = fs::rename(&moved, drafts);
+        })
+    }
+
     fn write_list(&self, ours: &FileRecord) -> Result<(), Failure> {
-        disk::replace(&self.list, ours.print().as_bytes())
+        disk::replace(
+            &self.folder.join(self.purpose.list()),
+            ours.print().as_bytes(),
+        )
     }
 }
 
-/// Finds out which files are new or have changed. Fails if one of them would replace a file that
-/// somebody else wrote.
-fn compare(
-    folder: &Path,
-    purpose: Purpose,
-    files: &BTreeMap<String, impl AsRef<[u8]>>,
-    earlier: &FileRecord,
-) -> Result<OutputChanges, Failure> {
-    let (mut changes, mut foreign) = (OutputChanges::default(), Vec::new());
-
-    let listed = earlier.names();
-    for (name, bytes) in files {
-        let path = folder.join(name);
-        let there = read(folder, name)?;
-        if there.as_deref() == Some(bytes.as_ref()) {
-            continue;
-        }
-
-        let is_listed = listed.contains(name.as_str());
-        match there {
-            Some(there) if is_listed && !earlier.holds(name, &there) => match purpose {
-                Purpose::Deck => changes.edited.push(name.clone()),
-                Purpose::Export => foreign.push(path),
-            },
-            Some(there) if !is_listed && !is_marked(&there) => foreign.push(path),
-            _ => {}
-        }
-        changes.written.push(name.clone());
-    }
-
+/// Fails if a command would replace files that somebody else wrote.
+fn none_foreign(foreign: &[PathBuf]) -> Result<(), Failure> {
     let Some(first) = foreign.first() else {
-        return Ok(changes);
+        return Ok(());
     };
     Err(Failure::Machine(format!(
         "`{}` was not written by Synod, or has been changed since{}; move it away, or choose \
@@ -254,7 +312,7 @@ pub fn and_more(n: usize) -> String {
 
 /// Locks a folder, waiting if necessary. Some file systems cannot lock folders. On those, commands
 /// do not wait for each other.
-fn lock(folder: &Path, quiet: bool) -> Option<File> {
+fn lock(folder: &Path, quiet: bool) -> Option<Handle> {
     let file = File::open(folder).ok()?;
     if let Err(TryLockError::WouldBlock) = file.try_lock() {
         if !quiet {
@@ -265,7 +323,13 @@ fn lock(folder: &Path, quiet: bool) -> Option<File> {
         }
         file.lock().ok()?;
     }
-    Some(file)
+
+    // Another command may have replaced the folder since we opened it.
+    let locked = Handle::from_file(file).ok()?;
+    if Handle::from_path(folder).is_ok_and(|there| there != locked) {
+        return lock(folder, quiet);
+    }
+    Some(locked)
 }
 
 /// Fails if the output folder contains an input folder, because removing old files could then

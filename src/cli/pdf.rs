@@ -42,7 +42,7 @@ pub fn pdf(
     may_be_replaced(&file, "a document", is_ours)?;
 
     let mut browser = Browser::find(&file)?;
-    let page = links::to_web(&String::from_utf8_lossy(&site.files[PAGE]), &site.address);
+    let page = links::to_web(&site.files[PAGE].text(), &site.address);
     // Without a window, browsers know no printer, and use Letter everywhere.
     let page = page.replacen("<html ", &format!("<html data-paper=\"{}\" ", paper()), 1);
     browser.keep(PAGE, page.as_bytes())?;

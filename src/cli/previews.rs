@@ -3,6 +3,7 @@
 use crate::cli::arguments::Options;
 use crate::cli::browser::{Browser, Size};
 use crate::cli::{Failure, disk, warn};
+use crate::page::contents::Contents;
 use crate::page::preview::{self, HEIGHT, WIDTH};
 use crate::site::Site;
 
@@ -29,10 +30,12 @@ fn add_own(options: &Options, folder: &str, site: &mut Site, draws: bool) -> Res
 
     for page in site.previews.clone() {
         let name = preview::picture(&page);
-        let is_same = disk::read_output(&folder.join(&page))?.as_ref() == site.files.get(&page);
+        let there = disk::read_output(&folder.join(&page))?;
+        let now = site.files.get(&page).map(Contents::bytes);
+        let is_same = there.as_deref() == now.as_deref();
 
         match disk::read_output(&folder.join(&name))?.filter(|_| is_same) {
-            Some(picture) => drop(site.files.insert(name, picture)),
+            Some(picture) => drop(site.files.insert(name, picture.into())),
             None => missing.push(page),
         }
     }
@@ -50,7 +53,11 @@ fn add_own(options: &Options, folder: &str, site: &mut Site, draws: bool) -> Res
     });
 
     match drawn {
-        Ok(drawn) => site.files.extend(drawn.into_iter().flatten()),
+        Ok(drawn) => {
+            let drawn = drawn.into_iter().flatten();
+            site.files
+                .extend(drawn.map(|(name, picture)| (name, picture.into())));
+        }
         Err(failure) => {
             let why = failure.into_message();
             warn(
@@ -71,11 +78,12 @@ fn drawn(
     let mut frames = Vec::new();
 
     for page in pages {
-        browser.keep(page, &site.files[page])?;
+        let contents = &site.files[page];
+        browser.keep(page, &contents.bytes())?;
 
         // A slide in a frame with this name shows neither controls nor what it tells later.
         // Points that appear one by one are all there.
-        let has_points = String::from_utf8_lossy(&site.files[page]).contains("\" data-points>");
+        let has_points = contents.text().contains("\" data-points>");
         let end = if has_points { "#beat=99" } else { "" };
         frames.push(format!(
             "<iframe name=\"synod-preview\" src=\"{page}{end}\"></iframe>"

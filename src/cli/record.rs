@@ -2,7 +2,7 @@
 //! other line holds the checksum of a file's contents, and its name.
 
 use sha2::{Digest, Sha256};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The start of the first line. Lists of format 1 have no such line, and the oldest of them have
 /// the size of each file between its hash and its name.
@@ -17,14 +17,9 @@ const FORMAT_BEFORE: &str = "format 2";
 pub struct FileRecord(BTreeSet<(String, String)>);
 
 impl FileRecord {
-    /// The record of these files.
-    pub fn of(files: &BTreeMap<String, impl AsRef<[u8]>>) -> FileRecord {
-        FileRecord(
-            files
-                .iter()
-                .map(|(name, bytes)| (name.clone(), checksum(bytes.as_ref())))
-                .collect(),
-        )
+    /// Adds a file with these bytes.
+    pub fn add(&mut self, name: &str, bytes: &[u8]) {
+        self.0.insert((name.to_string(), checksum(bytes)));
     }
 
     /// Reads a record. Lines that cannot be read are skipped, and so is a list whose format is
@@ -56,6 +51,13 @@ impl FileRecord {
         is_known(checksum(bytes)) || is_known(sha256(bytes))
     }
 
+    /// Whether Synod wrote a file with this name.
+    pub fn has(&self, name: &str) -> bool {
+        let from = (name.to_string(), String::new());
+        let next = self.0.range(from..).next();
+        next.is_some_and(|(known, _)| known == name)
+    }
+
     /// The names.
     pub fn names(&self) -> BTreeSet<&str> {
         self.0.iter().map(|(name, _)| name.as_str()).collect()
@@ -66,12 +68,13 @@ impl FileRecord {
         FileRecord(self.0.union(&other.0).cloned().collect())
     }
 
-    /// The record without the files that have these names.
-    pub fn without<T>(&self, names: &BTreeMap<String, T>) -> FileRecord {
+    /// The record without the files whose names are also in the other one.
+    pub fn without(&self, other: &FileRecord) -> FileRecord {
+        let others = other.names();
         FileRecord(
             self.0
                 .iter()
-                .filter(|(name, _)| !names.contains_key(name))
+                .filter(|(name, _)| !others.contains(name.as_str()))
                 .cloned()
                 .collect(),
         )
@@ -113,8 +116,9 @@ mod tests {
 
     #[test]
     fn a_record_reads_what_it_printed_and_what_earlier_versions_did() {
-        let files = [("1.html", b"one".to_vec()), ("de/a b.html", Vec::new())];
-        let record = FileRecord::of(&files.map(|(name, bytes)| (name.to_string(), bytes)).into());
+        let mut record = FileRecord::default();
+        record.add("1.html", b"one");
+        record.add("de/a b.html", b"");
         let text = record.print();
         assert_eq!(FileRecord::parse(&text), record);
         let second_format = format!("format 2\n{} 1.html", sha256(b"one"));

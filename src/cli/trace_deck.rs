@@ -1,5 +1,6 @@
 //! Turns the trace of another tool into the content of a deck, again whenever the trace changes.
 
+use crate::archive;
 use crate::cli::arguments::Options;
 use crate::cli::disk::{self, failure};
 use crate::cli::output::{Output, Purpose};
@@ -164,7 +165,8 @@ impl TraceDeck {
         if let Some(deck) = &deck {
             let content = &self.options.content;
             let quiet = self.options.quiet;
-            Output::prepare(content, Purpose::Export, &deck.files, quiet)?.publish()?;
+            let files = archive::each(&deck.files);
+            Output::prepare(content, Purpose::Export, files, quiet)?.publish()?;
             // Once there is a file with settings, it belongs to the author.
             if disk::read_output(&self.settings)?.is_none() {
                 disk::replace(&self.settings, draft::draft(&deck.plan).as_bytes())?;

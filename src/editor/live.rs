@@ -2,13 +2,13 @@
 //! again after a change, and can be edited.
 
 use crate::diagnostic::{Diagnostics, report};
+use crate::page::contents::Contents;
 use crate::page::{policy, wire};
 use crate::site::Site;
 use anstream::adapter::strip_str;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
-use std::sync::Arc;
 
 /// The script that is added to every page.
 const LIVE: &str = include_str!("live.js");
@@ -29,7 +29,7 @@ const EMPTY: &str = "<!doctype html><html lang=\"en\"><title>Synod</title><body>
 #[derive(Clone, Debug, Default)]
 pub struct LiveDeck {
     /// Its pages by name, each with a hash and its contents.
-    pages: BTreeMap<String, (String, Arc<[u8]>)>,
+    pages: BTreeMap<String, (String, Contents)>,
     /// The mistakes in the current inputs; empty if there are none.
     mistakes: String,
     /// A scene that shows one of them, as `scenes.toml` would have it.
@@ -48,10 +48,10 @@ impl LiveDeck {
             .filter(|(name, _)| name.ends_with(".html"));
         LiveDeck {
             pages: pages
-                .map(|(name, bytes)| {
+                .map(|(name, page)| {
                     let known = self.pages.get(&name);
-                    let known = known.filter(|(_, known)| **known == *bytes).cloned();
-                    let page = known.unwrap_or_else(|| (hash(bytes), bytes.into()));
+                    let known = known.filter(|(_, known)| known == page).cloned();
+                    let page = known.unwrap_or_else(|| (hash(&page.bytes()), page.clone()));
                     (name, page)
                 })
                 .collect(),
@@ -91,12 +91,12 @@ impl LiveDeck {
     /// The page at this path and with this query. If there is a token, the page can be edited.
     pub fn page(&self, path: &str, query: Option<&str>, token: &str) -> Option<String> {
         let name = if path.is_empty() { "index.html" } else { path };
-        let Some((hash, bytes)) = self.pages.get(name) else {
+        let Some((hash, page)) = self.pages.get(name) else {
             let waits = self.pages.is_empty() && name == "index.html";
             return waits.then(|| with_live(name, "", "", EMPTY));
         };
 
-        let page = String::from_utf8_lossy(bytes);
+        let page = page.text();
         let records = query == Some(RECORDS);
         let untold = records.then(|| wire::untold(&page)).flatten();
         let page = untold.as_deref().unwrap_or(&page);

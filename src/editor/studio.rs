@@ -332,12 +332,12 @@ impl Studio {
             let folder = archive::folder(&site.title);
             let made = match makes {
                 Makes::Zip => {
-                    let bytes = archive::zip(&folder, &site.title, &site.all_files());
+                    let bytes = archive::zip(&folder, &site.title, site.all_bytes());
                     bytes.ok().map(|bytes| (format!("{folder}.zip"), bytes))
                 }
                 Makes::Single => {
                     let page = site.files.remove("deck.html");
-                    page.map(|page| (format!("{folder}.html"), page))
+                    page.map(|page| (format!("{folder}.html"), page.bytes().into_owned()))
                 }
             };
             files.extend(made);

@@ -13,8 +13,8 @@ use tera::Value;
 /// The data that every page needs.
 #[derive(Debug, Serialize)]
 pub struct PageHead<'a> {
-    /// The deck, the same for every page.
-    pub deck: &'a DeckWords,
+    /// The deck, the same for every page: [`DeckWords`].
+    pub deck: &'a Value,
     /// For `<title>`.
     pub title: String,
     /// The content of the `<meta>` with the content security policy.

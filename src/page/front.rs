@@ -3,6 +3,7 @@
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::draw::animation::{self, Preview};
 use crate::draw::stage;
+use crate::page::contents::Contents;
 use crate::page::context::{
     Card, DeckWords, Direction, FrontDeck, FrontPage, NeededDeck, PageHead,
 };
@@ -110,7 +111,7 @@ pub fn page(
     title: &str,
     cards: &[(String, Card)],
     diagnostics: &mut Diagnostics,
-) -> Option<String> {
+) -> Option<Contents> {
     let first = cards.first();
     let language = first.map_or(String::new(), |(_, card)| card.language.clone());
     let direction = Direction::of(&language);
@@ -138,7 +139,7 @@ pub fn page(
         });
     let words = FrontPage {
         head: PageHead {
-            deck: &words,
+            deck: &Value::from_serializable(&words),
             title: title.to_string(),
             policy: PLACEHOLDER,
             style: Value::safe_string(&style),

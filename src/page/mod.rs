@@ -1,6 +1,7 @@
 //! Turns the words and pictures of a deck into self-contained HTML pages.
 
 pub mod built_in;
+pub mod contents;
 pub mod context;
 pub mod embed;
 pub mod fit;

@@ -3,17 +3,19 @@
 use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::stage;
+use crate::page::contents::Contents;
 use crate::page::context::{OverviewPage, SmallSlide};
 use crate::page::policy::seal_around;
 use crate::page::slide::{Pages, text_style};
 use crate::scene::Scene;
+use tera::Value;
 
 /// Makes the overview; `scenes` has one entry per slide.
 pub fn overview(
     pages: &Pages<'_>,
     scenes: &[Option<&Scene>],
     diagnostics: &mut Diagnostics,
-) -> Option<String> {
+) -> Option<Contents> {
     let (deck, templates) = (pages.deck, pages.templates);
     let images = deck.slides.iter().map(|it| it.caption.images.as_str());
     let text = text_style(images);
@@ -24,7 +26,11 @@ pub fn overview(
     let title = format!("{} · {}", templates.words.of("overview"), pages.words.title);
     let small = |(slide, scene): (&Slide, &Option<&Scene>)| small(pages, slide, *scene);
     let page = OverviewPage {
-        head: pages.head(title, &style, templates.scripts.get("first")),
+        head: pages.head(
+            title,
+            Value::safe_string(&style),
+            templates.scripts.get("first"),
+        ),
         script: templates.scripts.get("reader"),
         slides: deck.slides.iter().zip(scenes).map(small).collect(),
     };

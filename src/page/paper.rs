@@ -8,6 +8,7 @@ use crate::diagnostic::Diagnostics;
 use crate::draw::lanes::{self, Piece};
 use crate::draw::look::Looks;
 use crate::draw::stage;
+use crate::page::contents::Contents;
 use crate::page::context::{PaperPage, Printed, Sheet, SheetFrame, SheetPart, SheetPlay};
 use crate::page::policy::seal;
 use crate::page::slide::{self, Pages};
@@ -29,11 +30,15 @@ impl Pages<'_> {
         scenes: &[Option<&Scene>],
         has_notes: bool,
         diagnostics: &mut Diagnostics,
-    ) -> Option<String> {
+    ) -> Option<Contents> {
         let words = &self.templates.words;
         let title = words.with("on_paper", &[("deck", &self.words.title)]);
         let words = PaperPage {
-            head: self.head(title, &self.paper_style(scenes), Value::safe_string("")),
+            head: self.head(
+                title,
+                Value::safe_string(&self.paper_style(scenes)),
+                "".into(),
+            ),
             sheets: self.sheets(scenes, has_notes),
             has_notes,
             script: self.templates.scripts.get("paper"),

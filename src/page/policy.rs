@@ -4,6 +4,7 @@
 //! The policy is part of the page and is filled in last, because it contains hashes of the exact
 //! text of each script and style, whatever a template put there.
 
+use crate::page::contents::{self, Contents};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use html5ever::tendril::StrTendril;
@@ -15,13 +16,14 @@ use memchr::memmem;
 use sha2::{Digest, Sha256};
 use std::cell::RefCell;
 use std::sync::{Mutex, PoisonError};
+use tera::Value;
 
 /// The placeholder that templates write into the policy's `<meta>`, and that [`seal`] replaces. It
 /// begins with a control character, which is not allowed in the files of a deck, so no text by an
 /// author can be mistaken for it.
 pub const PLACEHOLDER: &str = "\u{1}policy";
 
-/// Whether a page has the `<meta>` for its policy.
+/// Whether a page, or a part of it, has the `<meta>` for its policy.
 pub fn has_place(page: &str) -> bool {
     let before = page.split_once(PLACEHOLDER);
     let before = before.map_or("", |(before, _)| before);
@@ -32,29 +34,27 @@ pub fn has_place(page: &str) -> bool {
 /// A page whose policy is still to be filled in.
 pub struct Unsealed {
     /// The page.
-    pub html: String,
+    pub html: Contents,
     /// What its policy allows.
     pub code: Code,
 }
 
 /// Fills in the policy of a page.
-pub fn seal(page: Unsealed) -> String {
+pub fn seal(page: Unsealed) -> Contents {
     let policy = policy([&page.code].into_iter());
     filled(page.html, &policy)
 }
 
 /// Does the same for a page that shows other pages in frames: either pages from its own folder, or
 /// `inner`, which it contains as text and whose styles and scripts it must therefore allow too.
-pub fn seal_around(page: Unsealed, inner: &[&str]) -> String {
+pub fn seal_around(page: Unsealed, inner: &[&str]) -> Contents {
     let inner: Vec<Code> = inner.iter().map(|page| Code::of(page)).collect();
     let policy = policy([&page.code].into_iter().chain(&inner));
     filled(page.html, &format!("{policy}; frame-src 'self'"))
 }
 
-fn filled(mut page: String, policy: &str) -> String {
-    if let Some(at) = page.find(PLACEHOLDER) {
-        page.replace_range(at..at + PLACEHOLDER.len(), policy);
-    }
+fn filled(mut page: Contents, policy: &str) -> Contents {
+    page.replace(PLACEHOLDER, policy);
     page
 }
 
@@ -76,20 +76,21 @@ pub fn source(content: &str) -> String {
 }
 
 /// The number of texts whose sources are remembered.
-const KNOWN_MAX: usize = 16;
+const KNOWN_MAX: usize = 64;
 
 /// The sources of the scripts and styles that were on the last pages, because most are on many.
 #[derive(Default)]
-pub struct KnownSources(Mutex<Vec<(String, String)>>);
+pub struct KnownSources(Mutex<Vec<(Value, String)>>);
 
 impl KnownSources {
-    /// The same as [`source`].
-    pub fn source(&self, content: &str) -> String {
+    /// The same as [`source`]. A text is recognized by its place in memory, where it stays as long
+    /// as it is remembered.
+    pub fn source(&self, content: &Value) -> String {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let at = known.iter().rposition(|(text, _)| text == content);
-        let found = match at {
+        let is_same = |(text, _): &(Value, String)| contents::is_same(text, content);
+        let found = match known.iter().rposition(is_same) {
             Some(at) => known.remove(at),
-            None => (content.to_string(), source(content)),
+            None => (content.clone(), source(contents::text_of(content))),
         };
         let source = found.1.clone();
 
@@ -254,10 +255,9 @@ mod tests {
     use super::{Code, PLACEHOLDER, Unsealed, has_place, source};
 
     fn seal(page: &str) -> String {
-        super::seal(Unsealed {
-            html: page.to_string(),
-            code: Code::of(page),
-        })
+        let html = page.as_bytes().to_vec().into();
+        let code = Code::of(page);
+        super::seal(Unsealed { html, code }).text()
     }
 
     #[test]

@@ -9,6 +9,7 @@ use crate::draw::lanes;
 use crate::draw::look::Looks;
 use crate::draw::number::number;
 use crate::draw::stage::{self, Picture};
+use crate::page::contents::Contents;
 use crate::page::context::{
     AnswerWords, DareWords, DeckWords, Direction, EndingWords, HeadingWords, MovedPage,
     NumberWords, Onward, OtherCast, OtherLanguage, PageHead, PlayWords, Printed, SlidePage,
@@ -35,6 +36,8 @@ pub struct Pages<'a> {
     pub(super) deck: &'a Deck,
     pub(super) looks: &'a Looks,
     pub(super) words: DeckWords,
+    /// The same for templates.
+    filled: Value,
     pub(super) templates: &'a Templates,
     pub(super) series: Option<&'a Series>,
     /// The pictures of each slide on paper, once they are drawn.
@@ -73,6 +76,7 @@ impl<'a> Pages<'a> {
         Pages {
             deck,
             looks,
+            filled: Value::from_serializable(&words),
             words,
             templates,
             series,
@@ -86,7 +90,7 @@ impl<'a> Pages<'a> {
         nth: usize,
         scenes: &[Option<&Scene>],
         diagnostics: &mut Diagnostics,
-    ) -> Option<String> {
+    ) -> Option<Contents> {
         let words = self.slide_page(nth, scenes);
         let page = self.templates.fill("page.html", &words, diagnostics)?;
         // In full screen, a page shows the next slides in a frame.
@@ -95,8 +99,8 @@ impl<'a> Pages<'a> {
 
     /// Makes the page that an earlier version would have written for a slide. It leads on to the
     /// one that there is now, with everything that a link says about the run.
-    pub fn moved(&self, slide: &Slide, diagnostics: &mut Diagnostics) -> Option<String> {
-        let head = self.head(self.title(slide), "", Value::safe_string(""));
+    pub fn moved(&self, slide: &Slide, diagnostics: &mut Diagnostics) -> Option<Contents> {
+        let head = self.head(self.title(slide), "".into(), "".into());
         let words = MovedPage {
             head,
             page: &slide.page,
@@ -155,7 +159,7 @@ impl<'a> Pages<'a> {
         SlidePage {
             head: PageHead {
                 preview: self.preview(slide),
-                ..self.head(self.title(slide), &style, scripts.get("first"))
+                ..self.head(self.title(slide), style, scripts.get("first"))
             },
             script: scripts.get(parts::script(scene, json)),
             slide: SlideWords {
@@ -218,7 +222,7 @@ impl<'a> Pages<'a> {
         scenes: &[Option<&Scene>],
         sizes: &str,
         of_picture: Option<&str>,
-    ) -> String {
+    ) -> Value {
         let (slide, scene) = (&self.deck.slides[nth], scenes[nth]);
         let is_cover = self.is_cover(nth);
         let is_drawn = scene.is_some();
@@ -249,14 +253,14 @@ impl<'a> Pages<'a> {
         .filter(|(_, is_used)| *is_used)
         .map(|(name, _)| name)
         .collect();
-        let mut style = self.templates.styles.with(&parts);
 
+        let mut own = String::new();
         if slide.opacity < 1.0 {
             let opacity = number(slide.opacity);
-            style.push_str(&format!("[role=status]{{opacity:{opacity}}}"));
+            own = format!("[role=status]{{opacity:{opacity}}}");
         }
-        style.extend([sizes, &self.deck.logo, of_picture.unwrap_or_default()]);
-        style
+        own.extend([sizes, &self.deck.logo, of_picture.unwrap_or_default()]);
+        self.templates.styles.whole(&parts, &own)
     }
 
     fn is_cover(&self, nth: usize) -> bool {
@@ -290,12 +294,12 @@ impl<'a> Pages<'a> {
         })
     }
 
-    pub(super) fn head(&self, title: String, style: &str, first: Value) -> PageHead<'_> {
+    pub(super) fn head(&self, title: String, style: Value, first: Value) -> PageHead<'_> {
         PageHead {
-            deck: &self.words,
+            deck: &self.filled,
             title,
             policy: PLACEHOLDER,
-            style: Value::safe_string(style),
+            style,
             first,
             preview: None,
         }

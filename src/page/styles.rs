@@ -4,14 +4,19 @@
 use crate::diagnostic::Source;
 use crate::page::built_in::{self, TemplateFiles};
 use crate::page::{former, older};
-use std::collections::BTreeMap;
-use std::sync::{Arc, OnceLock};
+use std::collections::{BTreeMap, HashMap};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use tera::Value;
 
 /// The styles that every page uses. `theme` stands for the colours of the deck.
 const EVERYWHERE: [&str; 5] = ["theme", "page", "roles", "panels", "print"];
 
 /// The styles by name: `slide` is `style/slide.css`. Each is prepared when the first page uses it.
-pub struct Styles(BTreeMap<String, (Arc<Source>, OnceLock<String>)>);
+pub struct Styles {
+    all: BTreeMap<String, (Arc<Source>, OnceLock<String>)>,
+    /// The whole styles of pages, by the names of their parts and what follows these.
+    whole: Mutex<HashMap<String, Value>>,
+}
 
 impl Styles {
     /// The styles among these files, with the colours of the theme in `theme`.
@@ -31,12 +36,15 @@ impl Styles {
         if let Some(theme) = files.get(theme) {
             styles.insert("theme".to_string(), (theme.clone(), OnceLock::new()));
         }
-        Styles(styles)
+        Styles {
+            all: styles,
+            whole: Mutex::default(),
+        }
     }
 
     /// The style with this name, ready to be put into a page; empty if there is none.
     pub fn get(&self, name: &str) -> &str {
-        let Some((file, style)) = self.0.get(name) else {
+        let Some((file, style)) = self.all.get(name) else {
             return "";
         };
         style.get_or_init(|| {
@@ -50,7 +58,7 @@ impl Styles {
 
     /// All styles that pages have used so far.
     pub fn used(&self) -> impl Iterator<Item = &str> {
-        self.0
+        self.all
             .values()
             .filter_map(|(_, style)| Some(style.get()?.as_str()))
     }
@@ -59,6 +67,14 @@ impl Styles {
     pub fn with(&self, names: &[&str]) -> String {
         let all = EVERYWHERE.iter().chain(names);
         all.map(|name| self.get(name)).collect()
+    }
+
+    /// The same, followed by rules of the page's `own`. Pages with the same style share it.
+    pub fn whole(&self, names: &[&str], own: &str) -> Value {
+        let mut whole = self.whole.lock().unwrap_or_else(PoisonError::into_inner);
+        let style = whole.entry(names.join(" ") + "\n" + own);
+        let style = style.or_insert_with(|| Value::safe_string(&(self.with(names) + own)));
+        style.clone()
     }
 }
 

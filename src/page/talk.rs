@@ -2,6 +2,7 @@
 //! a frame, and `deck.html`, the same with all pages inside, to send by mail.
 
 use crate::diagnostic::Diagnostics;
+use crate::page::contents::Contents;
 use crate::page::context::{Sheet, TalkPage};
 use crate::page::embed;
 use crate::page::policy::seal_around;
@@ -20,7 +21,7 @@ impl Pages<'_> {
         scenes: &[Option<&Scene>],
         has_notes: bool,
         found: &mut Diagnostics,
-    ) -> Option<String> {
+    ) -> Option<Contents> {
         let templates = self.templates;
         let notes = self
             .deck
@@ -44,10 +45,10 @@ impl Pages<'_> {
     pub fn single(
         &self,
         scenes: &[Option<&Scene>],
-        pages: &[(&str, &str)],
+        pages: &[(&str, String)],
         has_notes: bool,
         found: &mut Diagnostics,
-    ) -> Option<String> {
+    ) -> Option<Contents> {
         let templates = self.templates;
         // An image is on its slide and in the overview.
         let slides = self.deck.slides.iter();
@@ -83,7 +84,7 @@ impl Pages<'_> {
 
         let sheets = self.sheets(scenes, has_notes);
         let words = self.talk_words(&style, &talk, sheets, has_notes);
-        let inner: Vec<&str> = pages.iter().map(|(_, page)| *page).collect();
+        let inner: Vec<&str> = pages.iter().map(|(_, page)| page.as_str()).collect();
         let page = templates.fill("deck.html", &words, found)?;
         Some(seal_around(page, &inner))
     }
@@ -99,7 +100,7 @@ impl Pages<'_> {
         let title = self.words.title.clone();
         TalkPage {
             notes: slides.map(|slide| slide.notes.html.as_str()).collect(),
-            head: self.head(title, style, tera::Value::safe_string("")),
+            head: self.head(title, tera::Value::safe_string(style), "".into()),
             sheets,
             has_notes,
             talk: embed::json(talk),

@@ -2,6 +2,7 @@
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Place, Source, short};
 use crate::page::built_in::{self, TemplateFiles};
+use crate::page::contents::{self, Contents, Written};
 use crate::page::policy::{self, Code, KnownSources, Unsealed};
 use crate::page::scripts::Scripts;
 use crate::page::styles::Styles;
@@ -15,13 +16,13 @@ use tera::{Context, ErrorKind, Kwargs, State, Tera, TeraResult, Value};
 const STYLES: &[&str] = &["style"];
 /// … and those that are scripts.
 const SCRIPTS: &[&str] = &["first", "script", "present_script"];
-/// How many bytes most slides of text have besides them.
-const TEXT_BYTES: usize = 1 << 13;
 
 /// Everything that pages are made from.
 pub struct Templates {
     tera: Tera,
     files: TemplateFiles,
+    /// Whether some templates of pages are the deck's own.
+    has_own: bool,
     /// The styles.
     pub styles: Styles,
     /// The scripts.
@@ -93,6 +94,7 @@ impl Templates {
         Templates {
             tera,
             files: files.clone(),
+            has_own: own(files).next().is_some(),
             styles: Styles::new(files, &self::theme(theme)),
             scripts,
             sources: KnownSources::default(),
@@ -102,8 +104,8 @@ impl Templates {
 
     /// Warns if a page made with the template `name` has no content security policy. Anything
     /// injected into such a page could run freely there, which the author hardly wants.
-    fn miss_policy(&self, name: &str, page: &str, diagnostics: &mut Diagnostics) {
-        if policy::has_place(page) {
+    fn miss_policy(&self, name: &str, page: &Contents, diagnostics: &mut Diagnostics) {
+        if page.own().any(policy::has_place) {
             return;
         }
 
@@ -127,18 +129,19 @@ impl Templates {
     }
 
     /// The scripts and styles of a page that was made with these words.
-    fn code(&self, page: &str, words: &Context) -> Code {
+    fn code(&self, page: &Contents, words: &Context) -> Code {
         // An author's own templates may contain anything, and a picture its own style.
-        if self.own().next().is_some() || page.contains("<template data-cast") {
-            return Code::of(page);
+        let has_casts = || page.own().any(|part| part.contains("<template data-cast"));
+        if self.has_own || has_casts() {
+            return Code::of(&page.text());
         }
 
         // Ours contain nothing but these words, and the texts of a deck.
         let sources = |names: &[&str]| {
             let texts = names
                 .iter()
-                .filter_map(|name| words.get(name)?.as_str())
-                .filter(|text| !text.is_empty());
+                .filter_map(|name| words.get(name))
+                .filter(|text| !contents::text_of(text).is_empty());
             texts.map(|text| self.sources.source(text)).collect()
         };
         let mut code = Code {
@@ -147,24 +150,15 @@ impl Templates {
             ..Code::default()
         };
 
-        code.add_formulas(page);
+        page.own().for_each(|part| code.add_formulas(part));
         code
-    }
-
-    /// The deck's own templates of pages.
-    fn own(&self) -> impl Iterator<Item = &Arc<Source>> {
-        let own = self
-            .files
-            .iter()
-            .filter(|(path, file)| path.ends_with(".html") && !built_in::is_ours(file));
-        own.map(|(_, file)| file)
     }
 
     /// Warns if one of the deck's own templates makes a page load something, because browsers
     /// will not do it.
     fn load(&self, name: &str, addresses: &[String], diagnostics: &mut Diagnostics) {
         for address in addresses {
-            let place = self.own().find_map(|file| {
+            let place = own(&self.files).find_map(|file| {
                 let start = file.text.find(address)?;
                 Some(file.place(start..start + address.len()))
             });
@@ -188,14 +182,16 @@ impl Templates {
         let context =
             context.expect("words, numbers and lists of them are what a template can hold");
 
-        // Most of a page is code. With room for the rest, the page is written to its place at once.
-        let code = [STYLES, SCRIPTS].concat();
-        let code = code.iter().filter_map(|name| context.get(name)?.as_str());
-        let mut html = Vec::with_capacity(code.map(str::len).sum::<usize>() + TEXT_BYTES);
-        let rendered = self.tera.render_to(name, &context, &mut html);
+        // Most of a page is code, which it shares with others.
+        let shared = [STYLES, SCRIPTS].concat();
+        let mut written = Written {
+            shared: shared.iter().filter_map(|name| context.get(name)).collect(),
+            contents: Contents::default(),
+        };
+        let rendered = self.tera.render_to(name, &context, &mut written);
         let rendered = rendered.map_err(|error| diagnostic(&error, &self.files, name));
         rendered.map_err(|mistake| diagnostics.push(mistake)).ok()?;
-        let html = String::from_utf8(html).expect("templates and words are text");
+        let html = written.contents;
 
         self.miss_policy(name, &html, diagnostics);
         let code = self.code(&html, &context);
@@ -232,6 +228,14 @@ fn will_not_load(address: &str, place: Place) -> Diagnostic {
     let help = "put scripts and styles into the template itself, and images and fonts as \
                 `data:…;base64,…`";
     Diagnostic::warning(place, message).help(help)
+}
+
+/// The deck's own templates of pages.
+fn own(files: &TemplateFiles) -> impl Iterator<Item = &Arc<Source>> {
+    let own = files
+        .iter()
+        .filter(|(path, file)| path.ends_with(".html") && !built_in::is_ours(file));
+    own.map(|(_, file)| file)
 }
 
 fn place(files: &TemplateFiles, template: &str) -> Place {

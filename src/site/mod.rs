@@ -9,6 +9,7 @@ use crate::deck::{self, Deck, settings};
 use crate::diagnostic::{Diagnostic, Diagnostics, Place, Severity, Source, any_mistake, suggest};
 use crate::draw::animation;
 use crate::page::built_in;
+use crate::page::contents::Contents;
 use crate::page::context::{Card, OtherLanguage};
 use crate::page::front;
 use crate::page::overview;
@@ -24,6 +25,7 @@ use crate::verify::Searches;
 use crate::verify::cache::ResultCache;
 use crate::verify::session::News;
 use crate::words;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;
@@ -84,7 +86,7 @@ pub struct Site {
     /// Its card on the front page.
     pub card: Card,
     /// The files, by name.
-    pub files: BTreeMap<String, Vec<u8>>,
+    pub files: BTreeMap<String, Contents>,
     /// The results of searches, for the next build.
     pub checks: String,
     /// The number of searches that were postponed.
@@ -99,18 +101,22 @@ pub struct Site {
 
 impl Site {
     /// All files with those of its translations, by their path.
-    pub fn all_files(&self) -> BTreeMap<String, &[u8]> {
-        let mut all: BTreeMap<String, &[u8]> = self
-            .files
-            .iter()
-            .map(|(name, file)| (name.clone(), file.as_slice()))
-            .collect();
+    pub fn all_files(&self) -> BTreeMap<String, &Contents> {
+        let files = self.files.iter();
+        let mut all: BTreeMap<String, &Contents> =
+            files.map(|(name, file)| (name.clone(), file)).collect();
 
         for (language, site) in &self.translations {
             let files = site.files.iter();
-            all.extend(files.map(|(name, file)| (format!("{language}/{name}"), file.as_slice())));
+            all.extend(files.map(|(name, file)| (format!("{language}/{name}"), file)));
         }
         all
+    }
+
+    /// The same with their bytes, which are put together for one file at a time.
+    pub fn all_bytes(&self) -> impl Iterator<Item = (String, Cow<'_, [u8]>)> {
+        let files = self.all_files().into_iter();
+        files.map(|(name, contents)| (name, contents.bytes()))
     }
 }
 
@@ -322,7 +328,7 @@ fn build_in(
     if inputs.extras.single {
         let overview = others.iter().filter(|(name, _)| name == "overview.html");
         let inner = made.iter().chain(overview);
-        let inner: Vec<_> = inner.map(|(name, page)| (&**name, &**page)).collect();
+        let inner: Vec<_> = inner.map(|(name, page)| (&**name, page.text())).collect();
 
         let single = pages.single(&scenes, &inner, inputs.extras.notes, diagnostics)?;
         others.push(("deck.html".to_string(), single));
@@ -334,7 +340,7 @@ fn build_in(
     let site = Site {
         title: deck.settings.title.clone(),
         card: pages.card(&scenes, preview),
-        files: files_of(made),
+        files: made.into_iter().collect(),
         checks: kept.write(),
         unsearched,
         previews: previewed.map(|slide| slide.page.clone()).collect(),
@@ -367,7 +373,7 @@ pub fn front(
     let templates = Templates::new(&files, theme, &words, diagnostics);
 
     let page = front::page(&templates, title, cards, diagnostics)?;
-    let files = files_of(vec![("index.html".to_string(), page)]);
+    let files = [("index.html".to_string(), page)].into();
     let site = Site {
         title: title.to_string(),
         files,
@@ -513,7 +519,7 @@ fn by_slide<'a>(deck: &Deck, scenes: &'a [Scene]) -> Vec<Option<&'a Scene>> {
 }
 
 /// The name and the content of a page.
-type Page = (String, String);
+type Page = (String, Contents);
 
 /// The pages of the slides.
 fn slides(
@@ -583,12 +589,4 @@ fn both<A, B: Send>(
         diagnostics.extend(more);
         (this, that)
     })
-}
-
-/// These pages as files.
-fn files_of(pages: Vec<Page>) -> BTreeMap<String, Vec<u8>> {
-    pages
-        .into_iter()
-        .map(|(name, page)| (name, page.into_bytes()))
-        .collect()
 }

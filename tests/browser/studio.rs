@@ -303,8 +303,8 @@ pub async fn lesson(browser: &mut Browser) {
         &mut Diagnostics::new(),
     );
     let site = site.expect("it has no mistakes");
-    for (name, page) in site.all_files() {
-        assert!(slides[&name] == page, "{name} has other bytes");
+    for (name, page) in site.all_bytes() {
+        assert!(slides[&name] == *page, "{name} has other bytes");
     }
     assert!(String::from_utf8_lossy(&slides["index.html"]).contains("Mine, offline"));
 
