@@ -13,6 +13,7 @@ use crate::draw::courses::{self, Course, Flights};
 use crate::draw::history;
 use crate::draw::layout;
 use crate::draw::look::Looks;
+use crate::draw::measure::WordWidths;
 use crate::draw::number::number;
 use crate::draw::room::FRAME;
 use crate::draw::{connection, figure, in_html, measure, stage, unstyled};
@@ -598,26 +599,35 @@ fn said(
 
 /// Breaks a text into as few lines as possible, all of about the same length.
 fn balanced(text: &str, size: i32) -> Vec<String> {
-    // `measure::wrap` assumes bold text, and this is regular.
-    let wrap = |width: i32| measure::wrap(text, size * 9 / 10, width);
+    // `measure` assumes bold text, and this is regular.
+    let size = size * 9 / 10;
+    let words = WordWidths::of(text);
     let widest = WIDTH - 4 * RIM;
-    let fewest = wrap(widest).len();
+    let fewest = words.n_lines(size, widest);
 
-    let mut narrower = (widest / 2..widest).step_by(10).map(wrap);
-    let balanced = narrower.find(|lines| lines.len() == fewest);
-    balanced.unwrap_or_else(|| wrap(widest))
+    let mut narrower = (widest / 2..widest).step_by(10);
+    let width = narrower.find(|width| words.n_lines(size, *width) == fewest);
+    measure::wrap(text, size, width.unwrap_or(widest))
 }
 
 /// Draws all sentences, for readers who prefer reduced motion, at this height and as large as fits.
 fn all_said(sentences: &[String], is_right_to_left: bool, height: Range<i32>) -> Group {
     let room = height.end - height.start - RIM;
-    let mut sizes = (6..=LETTERS.0).rev();
-    let size = sizes
-        .find(|size| {
-            let lines = numbered(sentences, *size).len();
-            i32::try_from(lines).unwrap_or(i32::MAX / 100) * size * 5 / 4 < room
-        })
-        .unwrap_or(6);
+    let width = WIDTH - 4 * RIM;
+    let numbered: Vec<String> = (1..)
+        .zip(sentences)
+        .map(|(nth, text)| format!("{nth}. {text}"))
+        .collect();
+
+    let words: Vec<_> = numbered.iter().map(|it| WordWidths::of(it)).collect();
+    let fits = |size: &i32| {
+        let lines = words.iter().map(|it| it.n_lines(size * 9 / 10, width));
+        i32::try_from(lines.sum::<usize>()).unwrap_or(i32::MAX / 100) * size * 5 / 4 < room
+    };
+    let size = (6..=LETTERS.0).rev().find(fits).unwrap_or(6);
+    let lines = numbered
+        .iter()
+        .flat_map(|text| measure::wrap(text, size * 9 / 10, width));
 
     let edge = if is_right_to_left {
         WIDTH - 2 * RIM
@@ -626,7 +636,7 @@ fn all_said(sentences: &[String], is_right_to_left: bool, height: Range<i32>) ->
     };
 
     let mut group = Group::new().set("class", "all").set("font-size", size);
-    for (nth, line) in (1..).zip(numbered(sentences, size)) {
+    for (nth, line) in (1..).zip(lines) {
         let line = Text::new(line)
             .set("x", edge)
             .set("y", height.start + nth * size * 5 / 4);
@@ -634,14 +644,4 @@ fn all_said(sentences: &[String], is_right_to_left: bool, height: Range<i32>) ->
     }
 
     group
-}
-
-/// The lines of all sentences, which are numbered, with letters of this size.
-fn numbered(sentences: &[String], size: i32) -> Vec<String> {
-    let mut lines = Vec::new();
-    for (nth, text) in (1..).zip(sentences) {
-        let text = format!("{nth}. {text}");
-        lines.extend(measure::wrap(&text, size * 9 / 10, WIDTH - 4 * RIM));
-    }
-    lines
 }

@@ -3,27 +3,78 @@
 //! The reader's font is unknown at build time, so widths are estimates for the widest common one
 //! (DejaVu Sans Bold). In any other font, text is narrower than its space, and nothing overlaps.
 
+/// The width of a text at any size, in hundredths of the font size.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Width(i64);
+
+impl Width {
+    /// Measures a text.
+    pub fn of(text: &str) -> Width {
+        Width(text.chars().map(advance).sum())
+    }
+
+    /// The width in units, set in bold at `size`.
+    pub fn bold(self, size: i32) -> i32 {
+        part(self.0, size)
+    }
+
+    /// The width in units, set in regular weight at `size`.
+    pub fn regular(self, size: i32) -> i32 {
+        part(self.bold(size).into(), 89)
+    }
+}
+
+/// So many hundredths of a length, rounded up.
+fn part(length: i64, hundredths: i32) -> i32 {
+    i32::try_from((length * i64::from(hundredths) + 99) / 100).unwrap_or(i32::MAX)
+}
+
+/// The widths of the words of a text. They say where its lines break at any size.
+#[derive(Debug, PartialEq, Eq)]
+pub struct WordWidths(Vec<Width>);
+
+impl WordWidths {
+    /// Measures each word of a text.
+    pub fn of(text: &str) -> WordWidths {
+        WordWidths(text.split_whitespace().map(Width::of).collect())
+    }
+
+    /// The number of lines that [`wrap`] makes of the text.
+    pub fn n_lines(&self, size: i32, width_max: i32) -> usize {
+        self.breaks(size, width_max).filter(|is| *is).count()
+    }
+
+    /// For each word, whether it begins a line.
+    fn breaks(&self, size: i32, width_max: i32) -> impl Iterator<Item = bool> {
+        let mut line: Option<Width> = None;
+
+        self.0.iter().map(move |word| {
+            let longer = line.map(|line| Width(line.0 + advance(' ') + word.0));
+            let longer = longer.filter(|line| line.bold(size) <= width_max);
+            line = longer.or(Some(*word));
+            longer.is_none()
+        })
+    }
+}
+
 /// The width of `text` in units, set in bold at `size`.
 pub fn bold(text: &str, size: i32) -> i32 {
-    let hundredths: i32 = text.chars().map(advance).sum();
-    (hundredths * size + 99) / 100
+    Width::of(text).bold(size)
 }
 
 /// The width of `text` in units, set in regular weight at `size`.
 pub fn regular(text: &str, size: i32) -> i32 {
-    (bold(text, size) * 89 + 99) / 100
+    Width::of(text).regular(size)
 }
 
 /// Breaks `text` at spaces into lines no wider than `width_max`. A longer word gets its own line.
 pub fn wrap(text: &str, size: i32, width_max: i32) -> Vec<String> {
+    let widths = WordWidths::of(text);
     let mut lines: Vec<String> = Vec::new();
 
-    for word in text.split_whitespace() {
+    for (word, breaks) in text.split_whitespace().zip(widths.breaks(size, width_max)) {
         match lines.last_mut() {
-            Some(line) if bold(&format!("{line} {word}"), size) <= width_max => {
-                line.push(' ');
-                line.push_str(word);
-            }
+            Some(line) if !breaks => line.extend([" ", word]),
             _ => lines.push(word.to_string()),
         }
     }
@@ -32,7 +83,7 @@ pub fn wrap(text: &str, size: i32, width_max: i32) -> Vec<String> {
 }
 
 /// The width of a character, in hundredths of the font size.
-fn advance(character: char) -> i32 {
+fn advance(character: char) -> i64 {
     match character {
         // Accents, vowel signs, and marks that only change the direction of a text.
         '\u{300}'..='\u{36F}'
@@ -52,7 +103,7 @@ fn advance(character: char) -> i32 {
 
 #[cfg(test)]
 mod tests {
-    use super::{bold, regular, wrap};
+    use super::{WordWidths, bold, regular, wrap};
 
     #[test]
     fn width_grows_with_text_size_and_weight() {
@@ -70,5 +121,21 @@ mod tests {
         );
         assert_eq!(wrap("indivisible", 30, 10), ["indivisible"]);
         assert!(wrap("  ", 30, 100).is_empty());
+    }
+
+    #[test]
+    fn a_word_joins_a_line_exactly_if_the_whole_line_fits() {
+        let text = "one cluster, one request";
+        let widths = WordWidths::of(text);
+        for size in [7, 30, 1_602] {
+            assert_eq!(widths.n_lines(size, bold(text, size)), 1);
+            assert_eq!(widths.n_lines(size, bold(text, size) - 1), 2);
+        }
+    }
+
+    #[test]
+    fn no_word_is_too_long_to_be_measured() {
+        let text = format!("a {}", "w".repeat(65_000));
+        assert_eq!(wrap(&text, 1_602, 118_400).len(), 2);
     }
 }

@@ -4,7 +4,7 @@
 //! The numbers match `slide.css` and `plain.css` in `templates/style/`. Texts without a drawn
 //! picture find their size in the browser, which can measure them.
 
-use crate::draw::measure;
+use crate::draw::measure::{Width, WordWidths};
 
 /// The length of a `--unit` of the style, in pixels.
 pub const UNIT: i32 = 16;
@@ -43,6 +43,7 @@ pub fn is_whole(html: &str, has_images: bool) -> bool {
             && height_of(&blocks, width / 2 - LEAST, LEAST)
                 .is_some_and(|needs| needs + LEAST <= 2 * height)
 }
+
 /// The height of a text at a font size. `None` if a part of it is too wide.
 fn height_of<'b>(
     blocks: impl IntoIterator<Item = &'b Block>,
@@ -65,8 +66,9 @@ const HEADLINE: (i32, i32) = (38, 46);
 /// takes no space from the picture.
 pub fn headline(text: &str) -> i32 {
     let (normal, most) = HEADLINE;
+    let width = Width::of(text);
     // The style sets its letters closer together than others.
-    let is_line = |size: &i32| measure::bold(text, *size) <= UNDER.0 * 100 / 97;
+    let is_line = |size: &i32| width.bold(*size) <= UNDER.0 * 100 / 97;
     (normal..=most).rev().find(is_line).unwrap_or(normal)
 }
 
@@ -95,15 +97,15 @@ pub fn is_whole_under_picture(html: &str, length: usize) -> bool {
     needs.is_some_and(|needs| needs / columns <= UNDER.1)
 }
 
-/// A part of a text that begins on a new line.
+/// A part of a text that begins on a new line, measured once for all sizes.
 #[derive(Debug, PartialEq, Eq)]
 enum Block {
     /// A line or a paragraph, with the number of lists and quotes around it.
-    Text(String, i32),
+    Text(WordWidths, i32),
     /// The cells of a table, row by row.
-    Table(Vec<Vec<String>>),
-    /// A line of code.
-    Code(String),
+    Table(Vec<Vec<Width>>),
+    /// A line of code, with the number of its letters.
+    Code(usize),
     /// A formula on a line of its own.
     Formula,
     /// The space after a paragraph.
@@ -120,8 +122,8 @@ impl Block {
                 Some(line * n_lines(text, width - depth * size * 5 / 4, size))
             }
             Block::Table(rows) => table_height(rows, width, size),
-            Block::Code(text) => {
-                let letters = i32::try_from(text.chars().count()).unwrap_or(i32::MAX / 10_000);
+            Block::Code(letters) => {
+                let letters = i32::try_from(*letters).unwrap_or(i32::MAX / 10_000);
                 let needs = letters * size * 44 / 100 + 2 * size;
                 (needs <= width).then_some(size * 108 / 100)
             }
@@ -130,15 +132,16 @@ impl Block {
         }
     }
 }
+
 /// The number of lines that a text takes.
-fn n_lines(text: &str, width: i32, size: i32) -> i32 {
+fn n_lines(text: &WordWidths, width: i32, size: i32) -> i32 {
     // Widths are estimates for the widest common font, in hundredths of a pixel.
-    let lines = measure::wrap(text, size * 89, width * 100);
-    i32::try_from(lines.len().max(1)).unwrap_or(i32::MAX / 10_000)
+    let lines = text.n_lines(size * 89, width * 100);
+    i32::try_from(lines.max(1)).unwrap_or(i32::MAX / 10_000)
 }
 
-fn table_height(rows: &[Vec<String>], width: i32, size: i32) -> Option<i32> {
-    let wide = |cell: &String| measure::regular(cell, size) + size * 9 / 5;
+fn table_height(rows: &[Vec<Width>], width: i32, size: i32) -> Option<i32> {
+    let wide = |cell: &Width| cell.regular(size) + size * 9 / 5;
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
     let all: i32 = (0..columns)
         .filter_map(|nth| rows.iter().filter_map(|row| row.get(nth)).map(wide).max())
@@ -181,8 +184,8 @@ fn blocks(html: &str) -> Vec<Block> {
 struct Reader {
     blocks: Vec<Block>,
     text: String,
-    cells: Vec<String>,
-    rows: Vec<Vec<String>>,
+    cells: Vec<Width>,
+    rows: Vec<Vec<Width>>,
     depth: i32,
     is_code: bool,
 }
@@ -201,7 +204,7 @@ impl Reader {
             }
             "/td" | "/th" => {
                 let cell = std::mem::take(&mut self.text);
-                self.cells.push(cell.trim().to_string());
+                self.cells.push(Width::of(cell.trim()));
             }
             "/tr" => self.rows.push(std::mem::take(&mut self.cells)),
             "/table" => {
@@ -212,7 +215,7 @@ impl Reader {
             "/pre" => {
                 self.is_code = false;
                 let code = std::mem::take(&mut self.text);
-                let lines = code.lines().map(|line| Block::Code(line.to_string()));
+                let lines = code.lines().map(|line| Block::Code(line.chars().count()));
                 self.blocks.extend(lines);
             }
             "math" if tag.contains("block") => self.blocks.push(Block::Formula),
@@ -228,8 +231,8 @@ impl Reader {
     fn end_line(&mut self) {
         let line = std::mem::take(&mut self.text);
         if !line.trim().is_empty() {
-            let text = line.trim().to_string();
-            self.blocks.push(Block::Text(text, self.depth));
+            self.blocks
+                .push(Block::Text(WordWidths::of(&line), self.depth));
         }
     }
 }
@@ -240,7 +243,7 @@ mod tests {
 
     #[test]
     fn a_text_is_read_in_lines_rows_and_paragraphs() {
-        let text = |words: &str, depth| Block::Text(words.to_string(), depth);
+        let text = |words: &str, depth| Block::Text(WordWidths::of(words), depth);
         let html = "<p>One <b>two</b><br>three</p>\n<ul>\n<li>four</li>\n</ul>";
         let expected = [
             text("One two", 0),
@@ -251,9 +254,8 @@ mod tests {
         ];
         assert_eq!(blocks(html), expected);
         let html = "<table><tr><td>a</td><td>b</td></tr></table><pre><code>c\n  d</code></pre>";
-        let table = Block::Table(vec![vec!["a".to_string(), "b".to_string()]]);
-        let code = ["c", "  d"].map(|line| Block::Code(line.to_string()));
-        let [c, d] = code;
+        let table = Block::Table(vec![vec![Width::of("a"), Width::of("b")]]);
+        let [c, d] = [1, 3].map(Block::Code);
         assert_eq!(blocks(html), [table, Block::Gap, c, d, Block::Gap]);
     }
 

@@ -8,8 +8,9 @@ use crate::deck::Deck;
 use crate::deck::caption::Caption;
 use crate::deck::slides::Slide;
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
+use crate::draw::measure::WordWidths;
+use crate::draw::stage;
 use crate::draw::theme::colours;
-use crate::draw::{measure, stage};
 use crate::page::fit;
 use crate::page::slide::{length, points};
 use crate::protocol::program::{Rule, Trigger};
@@ -325,7 +326,7 @@ const HEADLINE_LINES_MAX: usize = 2;
 
 fn headline(slide: &Slide, diagnostics: &mut Diagnostics) {
     // The size and width of the headline in `templates/style/slide.css`, at 1280×720.
-    let needs = measure::wrap(slide.name(), 38, 1184).len();
+    let needs = WordWidths::of(slide.name()).n_lines(38, 1184);
 
     if needs > HEADLINE_LINES_MAX {
         let message = format!(
