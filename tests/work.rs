@@ -92,7 +92,11 @@ fn text_deck(n_slides: u64) -> Work {
     let mut bytes_written = 0;
     let memory = allocation_counter::measure(|| {
         let site = built(&deck);
-        bytes_written = site.files.values().map(|page| page.len() as u64).sum();
+        bytes_written = site
+            .files
+            .values()
+            .map(|page| page.bytes().len() as u64)
+            .sum();
     });
     Work {
         allocations: memory.count_total,

@@ -179,7 +179,7 @@ async fn list(State(served): State<Served>) -> Response {
         })
         .collect();
     own.sort_by_key(|lesson| lesson["name"].to_string());
-    let lists = json!({ "folder": served.folder, "own": own, "lessons": served.lessons });
+    let lists = json!({ "folder": *served.folder, "own": own, "lessons": served.lessons });
     text("application/json", lists.to_string())
 }
 

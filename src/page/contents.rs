@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::io::{self, Write};
 use tera::Value;
 
-/// The length from which it is worth looking whether a text is shared, in bytes.
+/// The length from which a text is worth a piece of its own, in bytes.
 const SHARED_MIN: usize = 1 << 10;
 
 /// The contents of a file.
@@ -26,16 +26,19 @@ impl Piece {
             Piece::Shared(text) => text_of(text).as_bytes(),
         }
     }
+
+    /// The text of a piece of a page.
+    fn text(&self) -> &str {
+        match self {
+            Piece::Own(bytes) => str::from_utf8(bytes).expect("templates and words are text"),
+            Piece::Shared(text) => text_of(text),
+        }
+    }
 }
 
 /// The text that a value holds.
 pub fn text_of(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
-}
-
-/// Whether two values share one text in memory.
-pub fn is_same(one: &Value, other: &Value) -> bool {
-    std::ptr::eq(text_of(one), text_of(other))
 }
 
 impl Contents {
@@ -55,42 +58,26 @@ impl Contents {
         String::from_utf8_lossy(&self.bytes()).into_owned()
     }
 
-    /// The number of bytes.
-    pub fn len(&self) -> usize {
-        self.0.iter().map(|piece| piece.bytes().len()).sum()
+    /// The pieces of a page, in order.
+    pub(super) fn pieces(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().map(Piece::text)
     }
 
-    /// Whether there are none.
-    pub fn is_empty(&self) -> bool {
-        self.len() == 0
+    /// Those of them that no other page shares.
+    pub(super) fn own(&self) -> impl Iterator<Item = &str> {
+        let own = self.0.iter().filter(|piece| matches!(piece, Piece::Own(_)));
+        own.map(Piece::text)
     }
 
-    /// What no other file shares, in parts.
-    pub fn own(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().filter_map(|piece| match piece {
-            Piece::Own(bytes) => str::from_utf8(bytes).ok(),
-            Piece::Shared(_) => None,
-        })
-    }
-
-    /// Replaces the first occurrence of `text` in what no other file shares.
-    pub fn replace(&mut self, text: &str, new: &str) {
+    /// Replaces the first occurrence of `text` in what no other page shares.
+    pub(super) fn replace(&mut self, text: &str, new: &str) {
         for piece in &mut self.0 {
             if let Piece::Own(bytes) = piece
                 && let Some(at) = memchr::memmem::find(bytes, text.as_bytes())
             {
-                let after = bytes.split_off(at);
-                bytes.extend_from_slice(new.as_bytes());
-                bytes.extend_from_slice(&after[text.len()..]);
+                *bytes = [&bytes[..at], new.as_bytes(), &bytes[at + text.len()..]].concat();
                 return;
             }
-        }
-    }
-
-    fn push(&mut self, bytes: &[u8]) {
-        match self.0.last_mut() {
-            Some(Piece::Own(last)) => last.extend_from_slice(bytes),
-            _ => self.0.push(Piece::Own(bytes.to_vec())),
         }
     }
 }
@@ -102,38 +89,53 @@ impl From<Vec<u8>> for Contents {
 }
 
 impl PartialEq for Contents {
+    /// Most pages that are equal also have the same pieces, which then need not be put together.
     fn eq(&self, other: &Contents) -> bool {
-        self.bytes() == other.bytes()
+        let [these, those] = [self, other].map(|it| it.0.iter().map(Piece::bytes));
+        these.eq(those) || self.bytes() == other.bytes()
     }
 }
 
-/// Takes what a template writes. Some of its words may be `shared` by several pages.
-pub struct Written<'v> {
-    /// These words.
-    pub shared: Vec<&'v Value>,
-    /// What the template has written so far.
-    pub contents: Contents,
+/// Takes what a template writes.
+pub(super) struct Written<'v> {
+    /// The words of the template that many pages have.
+    shared: Vec<&'v Value>,
+    pieces: Vec<Piece>,
+    /// What has been written after the last piece.
+    rest: Vec<u8>,
+}
+
+impl<'v> Written<'v> {
+    /// Nothing yet. If the template writes one of these words, the page shares it.
+    pub fn sharing(words: impl Iterator<Item = &'v Value>) -> Written<'v> {
+        Written {
+            shared: words.collect(),
+            pieces: Vec::new(),
+            rest: Vec::with_capacity(4 * SHARED_MIN),
+        }
+    }
+
+    /// Everything that the template has written.
+    pub fn finish(mut self) -> Contents {
+        self.pieces.push(Piece::Own(self.rest.clone()));
+        Contents(self.pieces)
+    }
 }
 
 impl Write for Written<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.write_all(bytes)?;
-        Ok(bytes.len())
-    }
-
-    fn write_all(&mut self, bytes: &[u8]) -> io::Result<()> {
-        let is_same = |value: &&&Value| std::ptr::eq(text_of(value).as_bytes(), bytes);
-        let shared = if bytes.len() < SHARED_MIN {
-            None
+        let is_same = |word: &&&Value| text_of(word).as_bytes() == bytes;
+        if bytes.len() >= SHARED_MIN
+            && let Some(&word) = self.shared.iter().find(is_same)
+        {
+            // A copy takes no more memory than it needs.
+            let own = Piece::Own(self.rest.clone());
+            self.pieces.extend([own, Piece::Shared(word.clone())]);
+            self.rest.clear();
         } else {
-            self.shared.iter().find(is_same)
-        };
-
-        match shared {
-            Some(value) => self.contents.0.push(Piece::Shared((*value).clone())),
-            None => self.contents.push(bytes),
+            self.rest.extend_from_slice(bytes);
         }
-        Ok(())
+        Ok(bytes.len())
     }
 
     fn flush(&mut self) -> io::Result<()> {
@@ -143,29 +145,23 @@ impl Write for Written<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Contents, Piece, SHARED_MIN, Written};
+    use super::{Contents, SHARED_MIN, Written};
     use std::io::Write;
     use tera::Value;
 
     #[test]
     fn pages_share_long_words_and_nobody_can_tell() {
-        let script = Value::safe_string(&"a".repeat(SHARED_MIN));
-        let mut written = Written {
-            shared: vec![&script],
-            contents: Contents::default(),
-        };
-        let copy = "a".repeat(SHARED_MIN);
-        for text in ["<", "b", script.as_str().expect("it is text"), &copy, ">"] {
+        let [script, other] = ["a", "b"].map(|letter| letter.repeat(SHARED_MIN));
+        let word = Value::safe_string(&script);
+        let mut written = Written::sharing([&word].into_iter());
+        for text in ["<", "p", &script, &other, ">"] {
             written.write_all(text.as_bytes()).expect("there is room");
         }
 
-        let contents = written.contents;
-        assert!(matches!(
-            contents.0.as_slice(),
-            [Piece::Own(_), Piece::Shared(_), Piece::Own(_)]
-        ));
-        assert_eq!(contents.text(), format!("<b{copy}{copy}>"));
-        assert_eq!(contents.len(), 3 + 2 * SHARED_MIN);
+        let contents = written.finish();
+        assert!(contents.own().eq(["<p", &format!("{other}>")]));
+        assert_eq!(contents.text(), format!("<p{script}{other}>"));
         assert!(contents == Contents::from(contents.text().into_bytes()));
+        assert!(contents != Contents::from(b"<p>".to_vec()));
     }
 }

@@ -153,5 +153,5 @@ pub fn page(
         },
         decks: decks.collect(),
     };
-    Some(seal(templates.fill("front.html", &words, diagnostics)?))
+    Some(seal(templates.fill("front.html", &words, diagnostics)?).html)
 }

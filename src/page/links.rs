@@ -1,14 +1,19 @@
 //! Turns links between the pages of a deck into links that work in a document.
 
+use std::collections::BTreeSet;
+
 /// How a link to another page begins.
 const LINK: &str = "<a href=\"";
 
 /// Text in which links to slides lead to their places in this text, if they have one there:
 /// `lock.html#beat=2` becomes `#lock.html`.
 pub fn within(text: &str) -> String {
+    let ids = text.split(" id=\"").skip(1);
+    let ids: BTreeSet<&str> = ids.filter_map(|rest| rest.split('"').next()).collect();
+
     changed(text, |target| {
         let page = target.split('#').next().unwrap_or_default();
-        let is_here = page.ends_with(".html") && text.contains(&format!(" id=\"{page}\""));
+        let is_here = page.ends_with(".html") && ids.contains(page);
         is_here.then(|| format!("{LINK}#{page}"))
     })
 }

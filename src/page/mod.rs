@@ -18,6 +18,7 @@ pub mod policy;
 pub mod preview;
 pub mod scripts;
 pub mod series;
+mod shared;
 pub mod slide;
 pub mod styles;
 pub mod talk;

@@ -3,9 +3,8 @@
 use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::stage;
-use crate::page::contents::Contents;
 use crate::page::context::{OverviewPage, SmallSlide};
-use crate::page::policy::seal_around;
+use crate::page::policy::{Sealed, seal_around};
 use crate::page::slide::{Pages, text_style};
 use crate::scene::Scene;
 use tera::Value;
@@ -15,7 +14,7 @@ pub fn overview(
     pages: &Pages<'_>,
     scenes: &[Option<&Scene>],
     diagnostics: &mut Diagnostics,
-) -> Option<Contents> {
+) -> Option<Sealed> {
     let (deck, templates) = (pages.deck, pages.templates);
     let images = deck.slides.iter().map(|it| it.caption.images.as_str());
     let text = text_style(images);

@@ -8,9 +8,8 @@ use crate::diagnostic::Diagnostics;
 use crate::draw::lanes::{self, Piece};
 use crate::draw::look::Looks;
 use crate::draw::stage;
-use crate::page::contents::Contents;
 use crate::page::context::{PaperPage, Printed, Sheet, SheetFrame, SheetPart, SheetPlay};
-use crate::page::policy::seal;
+use crate::page::policy::{Sealed, seal};
 use crate::page::slide::{self, Pages};
 use crate::scene::play::Play;
 use crate::scene::{Scene, describe, frames};
@@ -30,7 +29,7 @@ impl Pages<'_> {
         scenes: &[Option<&Scene>],
         has_notes: bool,
         diagnostics: &mut Diagnostics,
-    ) -> Option<Contents> {
+    ) -> Option<Sealed> {
         let words = &self.templates.words;
         let title = words.with("on_paper", &[("deck", &self.words.title)]);
         let words = PaperPage {

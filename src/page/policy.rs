@@ -1,10 +1,11 @@
-//! Turns a finished page into a content security policy that allows its own scripts and styles and
+//! Turns the scripts and styles of a page into a content security policy that allows these and
 //! nothing else.
 //!
 //! The policy is part of the page and is filled in last, because it contains hashes of the exact
-//! text of each script and style, whatever a template put there.
+//! text of each script and style. We know what our own templates contain. To find out what those of
+//! an author put into a page, the page has to be parsed.
 
-use crate::page::contents::{self, Contents};
+use crate::page::contents::{Contents, text_of};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use html5ever::tendril::StrTendril;
@@ -15,6 +16,7 @@ use html5ever::tokenizer::{
 use memchr::memmem;
 use sha2::{Digest, Sha256};
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 use tera::Value;
 
@@ -39,23 +41,31 @@ pub struct Unsealed {
     pub code: Code,
 }
 
+/// A finished page.
+pub struct Sealed {
+    /// The page.
+    pub html: Contents,
+    /// What its policy allows, which a page around it has to allow, too.
+    code: Code,
+}
+
 /// Fills in the policy of a page.
-pub fn seal(page: Unsealed) -> Contents {
+pub fn seal(page: Unsealed) -> Sealed {
     let policy = policy([&page.code].into_iter());
-    filled(page.html, &policy)
+    filled(page, &policy)
 }
 
 /// Does the same for a page that shows other pages in frames: either pages from its own folder, or
 /// `inner`, which it contains as text and whose styles and scripts it must therefore allow too.
-pub fn seal_around(page: Unsealed, inner: &[&str]) -> Contents {
-    let inner: Vec<Code> = inner.iter().map(|page| Code::of(page)).collect();
-    let policy = policy([&page.code].into_iter().chain(&inner));
-    filled(page.html, &format!("{policy}; frame-src 'self'"))
+pub fn seal_around(page: Unsealed, inner: &[&Sealed]) -> Sealed {
+    let inner = inner.iter().map(|page| &page.code);
+    let policy = policy([&page.code].into_iter().chain(inner)) + "; frame-src 'self'";
+    filled(page, &policy)
 }
 
-fn filled(mut page: Contents, policy: &str) -> Contents {
-    page.replace(PLACEHOLDER, policy);
-    page
+fn filled(Unsealed { mut html, code }: Unsealed, policy: &str) -> Sealed {
+    html.replace(PLACEHOLDER, policy);
+    Sealed { html, code }
 }
 
 fn policy<'c>(all: impl Iterator<Item = &'c Code> + Clone) -> String {
@@ -87,10 +97,10 @@ impl KnownSources {
     /// as it is remembered.
     pub fn source(&self, content: &Value) -> String {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_same = |(text, _): &(Value, String)| contents::is_same(text, content);
+        let is_same = |(text, _): &(Value, String)| std::ptr::eq(text_of(text), text_of(content));
         let found = match known.iter().rposition(is_same) {
             Some(at) => known.remove(at),
-            None => (content.clone(), source(contents::text_of(content))),
+            None => (content.clone(), source(text_of(content))),
         };
         let source = found.1.clone();
 
@@ -111,11 +121,9 @@ fn sources<'c>(all: impl Iterator<Item = (&'c Vec<String>, &'c Vec<String>)> + C
         sources.push("'unsafe-hashes'");
     }
 
-    for source in all.flat_map(|(elements, attributes)| elements.iter().chain(attributes)) {
-        if !sources.contains(&source.as_str()) {
-            sources.push(source);
-        }
-    }
+    let mut known = BTreeSet::new();
+    let all = all.flat_map(|(elements, attributes)| elements.iter().chain(attributes));
+    sources.extend(all.map(String::as_str).filter(|it| known.insert(*it)));
 
     if sources.is_empty() {
         "'none'".to_string()
@@ -257,7 +265,7 @@ mod tests {
     fn seal(page: &str) -> String {
         let html = page.as_bytes().to_vec().into();
         let code = Code::of(page);
-        super::seal(Unsealed { html, code }).text()
+        super::seal(Unsealed { html, code }).html.text()
     }
 
     #[test]

@@ -9,14 +9,13 @@ use crate::draw::lanes;
 use crate::draw::look::Looks;
 use crate::draw::number::number;
 use crate::draw::stage::{self, Picture};
-use crate::page::contents::Contents;
 use crate::page::context::{
     AnswerWords, DareWords, DeckWords, Direction, EndingWords, HeadingWords, MovedPage,
     NumberWords, Onward, OtherCast, OtherLanguage, PageHead, PlayWords, Printed, SlidePage,
     SlideWords,
 };
 use crate::page::fit::{self, UNIT};
-use crate::page::policy::{PLACEHOLDER, seal, seal_around};
+use crate::page::policy::{self, PLACEHOLDER, Sealed, seal, seal_around};
 use crate::page::series::{Series, encoded};
 use crate::page::templates::Templates;
 use crate::page::{LOW, ROOMY, SQUARE, UPRIGHT, WIDE, embed, listing, parts, wire};
@@ -28,7 +27,8 @@ use crate::simulation::claims;
 use crate::story::Beat;
 use crate::words::Words;
 use std::borrow::Cow;
-use std::sync::OnceLock;
+use std::collections::BTreeMap;
+use std::sync::{Mutex, OnceLock, PoisonError};
 use tera::Value;
 
 /// Makes the pages of one deck.
@@ -42,6 +42,19 @@ pub struct Pages<'a> {
     pub(super) series: Option<&'a Series>,
     /// The pictures of each slide on paper, once they are drawn.
     pub(super) printed: Vec<OnceLock<Printed>>,
+    /// The styles of slides so far. Most slides have the same one as many others.
+    styles: Mutex<BTreeMap<SlideStyle, Value>>,
+}
+
+/// What the style of a slide consists of, besides what all slides of a deck have.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct SlideStyle {
+    /// The names of the styles that it needs.
+    parts: Vec<&'static str>,
+    /// The rules for its texts …
+    of_texts: String,
+    /// … and for its picture.
+    of_picture: String,
 }
 
 impl<'a> Pages<'a> {
@@ -81,6 +94,7 @@ impl<'a> Pages<'a> {
             templates,
             series,
             printed: deck.slides.iter().map(|_| OnceLock::new()).collect(),
+            styles: Mutex::default(),
         }
     }
 
@@ -90,16 +104,19 @@ impl<'a> Pages<'a> {
         nth: usize,
         scenes: &[Option<&Scene>],
         diagnostics: &mut Diagnostics,
-    ) -> Option<Contents> {
-        let words = self.slide_page(nth, scenes);
-        let page = self.templates.fill("page.html", &words, diagnostics)?;
+    ) -> Option<Sealed> {
+        let mut inside = Vec::new();
+        let words = self.slide_page(nth, scenes, &mut inside);
+        let mut page = self.templates.fill("page.html", &words, diagnostics)?;
+        page.code.styles.append(&mut inside);
+
         // In full screen, a page shows the next slides in a frame.
         Some(seal_around(page, &[]))
     }
 
     /// Makes the page that an earlier version would have written for a slide. It leads on to the
     /// one that there is now, with everything that a link says about the run.
-    pub fn moved(&self, slide: &Slide, diagnostics: &mut Diagnostics) -> Option<Contents> {
+    pub fn moved(&self, slide: &Slide, diagnostics: &mut Diagnostics) -> Option<Sealed> {
         let head = self.head(self.title(slide), "".into(), "".into());
         let words = MovedPage {
             head,
@@ -114,8 +131,14 @@ impl<'a> Pages<'a> {
         Some(seal(page))
     }
 
-    /// The data for the page of the `nth` slide.
-    fn slide_page(&self, nth: usize, scenes: &[Option<&Scene>]) -> SlidePage<'_> {
+    /// The data for the page of the `nth` slide. If its pictures contain styles, their sources are
+    /// added to `inside`.
+    fn slide_page(
+        &self,
+        nth: usize,
+        scenes: &[Option<&Scene>],
+        inside: &mut Vec<String>,
+    ) -> SlidePage<'_> {
         let slides = &self.deck.slides;
         let (slide, scene) = (&slides[nth], scenes[nth]);
         let scripts = &self.templates.scripts;
@@ -138,7 +161,7 @@ impl<'a> Pages<'a> {
         let is_last = nth + 1 == slides.len();
         let next_deck = self.next_deck().filter(|_| is_last);
 
-        let casts = scene.map_or(Vec::new(), |scene| self.other_casts(scene));
+        let casts = scene.map_or(Vec::new(), |scene| self.other_casts(scene, inside));
         let mut picture = scene.map(|scene| stage::draw(scene, self.looks, "picture"));
         let is_plain = scene.is_none() && !is_cover;
         let is_opening = is_plain && images.is_none() && opens(nth, &caption, &slide.caption.text);
@@ -147,10 +170,11 @@ impl<'a> Pages<'a> {
             .map(|picture| arrangements(picture, is_cover));
         if let Some(picture) = picture.as_mut().filter(|_| !casts.is_empty()) {
             // It disappears together with its picture.
-            picture.svg = with_style(&picture.svg, &of_picture.take().unwrap_or_default());
+            let style = of_picture.take().unwrap_or_default();
+            picture.svg = with_style(&picture.svg, &style, inside);
         }
         let sizes = sizes(self.heading(slide), &caption, scene);
-        let style = self.style_of(nth, scenes, &sizes, of_picture.as_deref());
+        let style = self.style_of(nth, scenes, sizes, of_picture.unwrap_or_default());
 
         let play = scene.and_then(|scene| scene.play.as_ref());
         let play = play.map(|play| play_words(play, casts, self.looks));
@@ -190,7 +214,7 @@ impl<'a> Pages<'a> {
     }
 
     /// The pictures with the casts that readers may choose, except for the scene's own.
-    fn other_casts(&self, scene: &Scene) -> Vec<OtherCast> {
+    fn other_casts(&self, scene: &Scene, inside: &mut Vec<String>) -> Vec<OtherCast> {
         let mut casts: Vec<OtherCast> = Vec::new();
         let turned = scene.play.iter().flat_map(|play| &play.turned);
 
@@ -207,7 +231,7 @@ impl<'a> Pages<'a> {
                 let picture = stage::draw(other, self.looks, "picture");
                 casts.push(OtherCast {
                     cast,
-                    picture: with_style(&picture.svg, &arrangements(&picture, false)),
+                    picture: with_style(&picture.svg, &arrangements(&picture, false), inside),
                     described: describe::describe(other),
                 });
             }
@@ -220,8 +244,8 @@ impl<'a> Pages<'a> {
         &self,
         nth: usize,
         scenes: &[Option<&Scene>],
-        sizes: &str,
-        of_picture: Option<&str>,
+        mut of_texts: String,
+        of_picture: String,
     ) -> Value {
         let (slide, scene) = (&self.deck.slides[nth], scenes[nth]);
         let is_cover = self.is_cover(nth);
@@ -254,13 +278,25 @@ impl<'a> Pages<'a> {
         .map(|(name, _)| name)
         .collect();
 
-        let mut own = String::new();
         if slide.opacity < 1.0 {
             let opacity = number(slide.opacity);
-            own = format!("[role=status]{{opacity:{opacity}}}");
+            of_texts.insert_str(0, &format!("[role=status]{{opacity:{opacity}}}"));
         }
-        own.extend([sizes, &self.deck.logo, of_picture.unwrap_or_default()]);
-        self.templates.styles.whole(&parts, &own)
+        self.written(SlideStyle {
+            parts,
+            of_texts,
+            of_picture,
+        })
+    }
+
+    /// The text of a style, which all slides with this style share.
+    fn written(&self, style: SlideStyle) -> Value {
+        let mut known = self.styles.lock().unwrap_or_else(PoisonError::into_inner);
+        let text = known.entry(style).or_insert_with_key(|style| {
+            let parts = self.templates.styles.with(&style.parts);
+            Value::safe_string(&(parts + &style.of_texts + &self.deck.logo + &style.of_picture))
+        });
+        text.clone()
     }
 
     fn is_cover(&self, nth: usize) -> bool {
@@ -474,8 +510,9 @@ fn sizes(heading: &str, caption: &str, scene: Option<&Scene>) -> String {
     format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}")
 }
 
-/// A picture that contains its style.
-fn with_style(svg: &str, style: &str) -> String {
+/// A picture that contains its style, whose source for the policy is added to `inside`.
+fn with_style(svg: &str, style: &str, inside: &mut Vec<String>) -> String {
+    inside.push(policy::source(style));
     svg.replacen('>', &format!("><style>{style}</style>"), 1)
 }
 

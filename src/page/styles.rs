@@ -4,19 +4,14 @@
 use crate::diagnostic::Source;
 use crate::page::built_in::{self, TemplateFiles};
 use crate::page::{former, older};
-use std::collections::{BTreeMap, HashMap};
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
-use tera::Value;
+use std::collections::BTreeMap;
+use std::sync::{Arc, OnceLock};
 
 /// The styles that every page uses. `theme` stands for the colours of the deck.
 const EVERYWHERE: [&str; 5] = ["theme", "page", "roles", "panels", "print"];
 
 /// The styles by name: `slide` is `style/slide.css`. Each is prepared when the first page uses it.
-pub struct Styles {
-    all: BTreeMap<String, (Arc<Source>, OnceLock<String>)>,
-    /// The whole styles of pages, by the names of their parts and what follows these.
-    whole: Mutex<HashMap<String, Value>>,
-}
+pub struct Styles(BTreeMap<String, (Arc<Source>, OnceLock<String>)>);
 
 impl Styles {
     /// The styles among these files, with the colours of the theme in `theme`.
@@ -36,15 +31,12 @@ impl Styles {
         if let Some(theme) = files.get(theme) {
             styles.insert("theme".to_string(), (theme.clone(), OnceLock::new()));
         }
-        Styles {
-            all: styles,
-            whole: Mutex::default(),
-        }
+        Styles(styles)
     }
 
     /// The style with this name, ready to be put into a page; empty if there is none.
     pub fn get(&self, name: &str) -> &str {
-        let Some((file, style)) = self.all.get(name) else {
+        let Some((file, style)) = self.0.get(name) else {
             return "";
         };
         style.get_or_init(|| {
@@ -58,7 +50,7 @@ impl Styles {
 
     /// All styles that pages have used so far.
     pub fn used(&self) -> impl Iterator<Item = &str> {
-        self.all
+        self.0
             .values()
             .filter_map(|(_, style)| Some(style.get()?.as_str()))
     }
@@ -67,14 +59,6 @@ impl Styles {
     pub fn with(&self, names: &[&str]) -> String {
         let all = EVERYWHERE.iter().chain(names);
         all.map(|name| self.get(name)).collect()
-    }
-
-    /// The same, followed by rules of the page's `own`. Pages with the same style share it.
-    pub fn whole(&self, names: &[&str], own: &str) -> Value {
-        let mut whole = self.whole.lock().unwrap_or_else(PoisonError::into_inner);
-        let style = whole.entry(names.join(" ") + "\n" + own);
-        let style = style.or_insert_with(|| Value::safe_string(&(self.with(names) + own)));
-        style.clone()
     }
 }
 

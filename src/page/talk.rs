@@ -2,14 +2,14 @@
 //! a frame, and `deck.html`, the same with all pages inside, to send by mail.
 
 use crate::diagnostic::Diagnostics;
-use crate::page::contents::Contents;
 use crate::page::context::{Sheet, TalkPage};
 use crate::page::embed;
-use crate::page::policy::seal_around;
+use crate::page::policy::{Sealed, seal_around};
+use crate::page::shared::SharedTexts;
 use crate::page::slide::{self, Pages};
 use crate::scene::Scene;
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 /// The file name of the overview.
 const OVERVIEW: &str = "overview.html";
@@ -21,7 +21,7 @@ impl Pages<'_> {
         scenes: &[Option<&Scene>],
         has_notes: bool,
         found: &mut Diagnostics,
-    ) -> Option<Contents> {
+    ) -> Option<Sealed> {
         let templates = self.templates;
         let notes = self
             .deck
@@ -45,47 +45,33 @@ impl Pages<'_> {
     pub fn single(
         &self,
         scenes: &[Option<&Scene>],
-        pages: &[(&str, String)],
+        pages: &BTreeMap<&str, &Sealed>,
         has_notes: bool,
         found: &mut Diagnostics,
-    ) -> Option<Contents> {
+    ) -> Option<Sealed> {
         let templates = self.templates;
-        // An image is on its slide and in the overview.
-        let slides = self.deck.slides.iter();
-        let images: BTreeSet<&str> = slides
-            .flat_map(|slide| slide.caption.images.split('"'))
-            .filter(|part| part.starts_with("data:"))
-            .collect();
-
         let scripts =
             ["first", "reader", "basic", "lists", "player"].map(|name| templates.scripts.get(name));
         let scripts = scripts.iter().filter_map(|script| script.as_str());
-        let mut all: Vec<&str> = scripts.chain(templates.styles.used()).collect();
-        all.push(&self.deck.logo);
-        all.extend(images);
-        // What several pages contain is in the document once.
-        let shared = all.into_iter().filter(|text| !text.is_empty());
-        let shared: Vec<&str> = shared
-            .filter(|text| pages.iter().any(|(_, page)| page.contains(text)))
-            .collect();
+        let code = scripts.chain(templates.styles.used());
+        let images = self.deck.slides.iter().map(|it| it.caption.images.as_str());
 
-        let html = |name: &str| {
-            let (_, page) = pages.iter().find(|(page, _)| *page == name)?;
-            Some(parts(page, &shared))
-        };
+        let mut shared = SharedTexts::new(code.chain([self.deck.logo.as_str()]), images);
+        let mut html = |name: &str| Some(shared.split(pages.get(name)?.html.pieces()));
 
-        let style = self.paper_style(scenes) + templates.styles.get("present");
         let talk = json!({
-            "pages": self.list(scenes, has_notes, html),
+            "pages": self.list(scenes, has_notes, &mut html),
             "overview": html(OVERVIEW),
-            "shared": shared,
+            "shared": shared.used(),
             "hasNotes": has_notes,
         });
 
+        let style = self.paper_style(scenes) + templates.styles.get("present");
         let sheets = self.sheets(scenes, has_notes);
         let words = self.talk_words(&style, &talk, sheets, has_notes);
-        let inner: Vec<&str> = pages.iter().map(|(_, page)| page.as_str()).collect();
         let page = templates.fill("deck.html", &words, found)?;
+
+        let inner: Vec<&Sealed> = pages.values().copied().collect();
         Some(seal_around(page, &inner))
     }
 
@@ -113,7 +99,7 @@ impl Pages<'_> {
         &self,
         scenes: &[Option<&Scene>],
         has_notes: bool,
-        html: impl Fn(&str) -> Option<Value>,
+        mut html: impl FnMut(&str) -> Option<Value>,
     ) -> Vec<Value> {
         self.deck
             .slides
@@ -137,49 +123,5 @@ impl Pages<'_> {
                 page
             })
             .collect()
-    }
-}
-
-/// Splits a page into its own texts and indexes into `shared`, the texts that pages have in common.
-fn parts(page: &str, shared: &[&str]) -> Value {
-    let shared: Vec<(usize, &&str)> = shared
-        .iter()
-        .enumerate()
-        .filter(|(_, text)| !text.is_empty() && page.contains(**text))
-        .collect();
-
-    let mut parts = Vec::new();
-    let mut rest = page;
-
-    loop {
-        let found = shared
-            .iter()
-            .filter_map(|(nth, text)| Some((rest.find(**text)?, *nth, text)));
-        let Some((at, nth, text)) = found.min() else {
-            parts.push(Value::from(rest));
-            return parts.into();
-        };
-
-        parts.push(rest[..at].into());
-        parts.push(nth.into());
-        rest = &rest[at + text.len()..];
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::parts;
-    use serde_json::json;
-
-    #[test]
-    fn what_pages_share_is_named_by_its_position() {
-        let shared = ["long script", "", "style"];
-        for (page, expected) in [
-            ("<style></style>", json!(["<", 2, "></", 2, ">"])),
-            ("no such thing", json!(["no such thing"])),
-            ("long script", json!(["", 0, ""])),
-        ] {
-            assert_eq!(parts(page, &shared), expected);
-        }
     }
 }

@@ -16,6 +16,8 @@ use tera::{Context, ErrorKind, Kwargs, State, Tera, TeraResult, Value};
 const STYLES: &[&str] = &["style"];
 /// … and those that are scripts.
 const SCRIPTS: &[&str] = &["first", "script", "present_script"];
+/// The words in `deck` that list its slides.
+const LISTS: &[&str] = &["states", "pages"];
 
 /// Everything that pages are made from.
 pub struct Templates {
@@ -130,9 +132,8 @@ impl Templates {
 
     /// The scripts and styles of a page that was made with these words.
     fn code(&self, page: &Contents, words: &Context) -> Code {
-        // An author's own templates may contain anything, and a picture its own style.
-        let has_casts = || page.own().any(|part| part.contains("<template data-cast"));
-        if self.has_own || has_casts() {
+        // An author's own templates may contain anything.
+        if self.has_own {
             return Code::of(&page.text());
         }
 
@@ -183,15 +184,16 @@ impl Templates {
             context.expect("words, numbers and lists of them are what a template can hold");
 
         // Most of a page is code, which it shares with others.
-        let shared = [STYLES, SCRIPTS].concat();
-        let mut written = Written {
-            shared: shared.iter().filter_map(|name| context.get(name)).collect(),
-            contents: Contents::default(),
-        };
+        let code = STYLES.iter().chain(SCRIPTS);
+        let code = code.filter_map(|name| context.get(name));
+        let deck = context.get("deck");
+        let lists = LISTS.iter().filter_map(|name| deck?.get_from_path(name));
+
+        let mut written = Written::sharing(code.chain(lists));
         let rendered = self.tera.render_to(name, &context, &mut written);
         let rendered = rendered.map_err(|error| diagnostic(&error, &self.files, name));
         rendered.map_err(|mistake| diagnostics.push(mistake)).ok()?;
-        let html = written.contents;
+        let html = written.finish();
 
         self.miss_policy(name, &html, diagnostics);
         let code = self.code(&html, &context);

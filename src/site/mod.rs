@@ -14,6 +14,7 @@ use crate::page::context::{Card, OtherLanguage};
 use crate::page::front;
 use crate::page::overview;
 use crate::page::picture;
+use crate::page::policy::Sealed;
 use crate::page::series::Series;
 use crate::page::slide::Pages;
 use crate::page::templates::{self, Templates};
@@ -328,7 +329,7 @@ fn build_in(
     if inputs.extras.single {
         let overview = others.iter().filter(|(name, _)| name == "overview.html");
         let inner = made.iter().chain(overview);
-        let inner: Vec<_> = inner.map(|(name, page)| (&**name, page.text())).collect();
+        let inner = inner.map(|(name, page)| (&**name, page)).collect();
 
         let single = pages.single(&scenes, &inner, inputs.extras.notes, diagnostics)?;
         others.push(("deck.html".to_string(), single));
@@ -340,7 +341,10 @@ fn build_in(
     let site = Site {
         title: deck.settings.title.clone(),
         card: pages.card(&scenes, preview),
-        files: made.into_iter().collect(),
+        files: made
+            .into_iter()
+            .map(|(name, page)| (name, page.html))
+            .collect(),
         checks: kept.write(),
         unsearched,
         previews: previewed.map(|slide| slide.page.clone()).collect(),
@@ -519,7 +523,7 @@ fn by_slide<'a>(deck: &Deck, scenes: &'a [Scene]) -> Vec<Option<&'a Scene>> {
 }
 
 /// The name and the content of a page.
-type Page = (String, Contents);
+type Page = (String, Sealed);
 
 /// The pages of the slides.
 fn slides(

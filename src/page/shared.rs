@@ -1,0 +1,129 @@
+//! Turns pages into their own texts and those that they have in common, so that a document with all
+//! of them contains each script, style and image once.
+
+use memchr::memmem::Finder;
+use rustc_hash::{FxHashMap, FxHashSet};
+use serde_json::Value;
+use std::cmp::Reverse;
+
+/// How the address of an image begins, which is the value of an attribute.
+const IMAGE: &str = "\"data:";
+
+/// The texts that pages may have in common.
+pub struct SharedTexts<'t> {
+    /// Scripts and styles.
+    code: Vec<Finder<'t>>,
+    /// The addresses of images. There are too many to look for each in every page.
+    images: FxHashSet<&'t str>,
+    /// Those that pages have used so far, in this order …
+    used: Vec<&'t str>,
+    /// … and their positions.
+    positions: FxHashMap<&'t str, usize>,
+    /// The parts of each piece of a page so far. The large pieces are on many pages.
+    parts: FxHashMap<&'t str, Vec<Value>>,
+}
+
+impl<'t> SharedTexts<'t> {
+    /// These scripts and styles, and the images in these texts.
+    pub fn new(
+        code: impl Iterator<Item = &'t str>,
+        with_images: impl Iterator<Item = &'t str>,
+    ) -> SharedTexts<'t> {
+        let code = code.filter(|text| !text.is_empty());
+        let images = with_images.flat_map(images).map(|(_, image)| image);
+        SharedTexts {
+            code: code.map(Finder::new).collect(),
+            images: images.collect(),
+            used: Vec::new(),
+            positions: FxHashMap::default(),
+            parts: FxHashMap::default(),
+        }
+    }
+
+    /// Splits the pieces of a page into its own texts, and positions in [`SharedTexts::used`].
+    pub fn split(&mut self, pieces: impl Iterator<Item = &'t str>) -> Value {
+        let mut all = Vec::new();
+        for piece in pieces {
+            if !self.parts.contains_key(piece) {
+                let parts = self.parts_of(piece);
+                self.parts.insert(piece, parts);
+            }
+            all.extend_from_slice(&self.parts[piece]);
+        }
+        all.into()
+    }
+
+    /// The shared texts in the pages that have been split.
+    pub fn used(&self) -> &[&'t str] {
+        &self.used
+    }
+
+    fn parts_of(&mut self, text: &'t str) -> Vec<Value> {
+        let mut parts: Vec<Value> = Vec::new();
+        let mut end = 0;
+
+        for (at, shared) in self.find(text) {
+            // A short style may also be a part of a long one.
+            if at < end {
+                continue;
+            }
+
+            let position = *self.positions.entry(shared).or_insert_with(|| {
+                self.used.push(shared);
+                self.used.len() - 1
+            });
+            parts.extend([text[end..at].into(), position.into()]);
+            end = at + shared.len();
+        }
+
+        parts.push(text[end..].into());
+        parts.retain(|part| part != "");
+        parts
+    }
+
+    /// All shared texts in a text, each with its place, in order.
+    fn find(&self, text: &'t str) -> Vec<(usize, &'t str)> {
+        let mut found: Vec<(usize, &str)> = images(text).collect();
+        found.retain(|(_, image)| self.images.contains(image));
+
+        for finder in &self.code {
+            let places = finder.find_iter(text.as_bytes());
+            found.extend(places.map(|at| (at, &text[at..at + finder.needle().len()])));
+        }
+
+        found.sort_by_key(|(at, shared)| (*at, Reverse(shared.len())));
+        found
+    }
+}
+
+/// The addresses of the images in some HTML, each with its place.
+fn images(html: &str) -> impl Iterator<Item = (usize, &str)> {
+    html.match_indices(IMAGE).filter_map(|(quote, _)| {
+        let (address, _) = html[quote + 1..].split_once('"')?;
+        Some((quote + 1, address))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::SharedTexts;
+    use serde_json::json;
+
+    #[test]
+    fn what_pages_share_is_named_by_its_position() {
+        let code = ["long script", "", "style", "long", "unused"];
+        let images = ["<img src=\"data:a\">"];
+        let mut shared = SharedTexts::new(code.into_iter(), images.into_iter());
+
+        for (page, expected) in [
+            ("<style></style>", json!(["<", 0, "></", 0, ">"])),
+            ("no such thing", json!(["no such thing"])),
+            ("long script", json!([1])),
+            ("\"data:b\" \"data:a\"", json!(["\"data:b\" \"", 2, "\""])),
+            ("long script", json!([1])),
+        ] {
+            assert_eq!(shared.split([page].into_iter()), expected);
+        }
+        assert_eq!(shared.used(), ["style", "long script", "data:a"]);
+    }
+}
