@@ -234,6 +234,8 @@ pub fn read(
 /// A row with its place among the slides.
 struct NumberedRow<'t> {
     row: &'t Row,
+    /// Its position in the table, from 0.
+    nth: usize,
     state: u32,
     /// Whether the state is written in the table.
     is_written: bool,
@@ -263,10 +265,12 @@ fn in_order<'t>(table: &'t Table, diagnostics: &mut Diagnostics) -> Vec<Numbered
         .rows
         .iter()
         .zip(states)
-        .filter_map(|(row, written)| {
+        .enumerate()
+        .filter_map(|(nth, (row, written))| {
             let state = written.or_else(|| unused.next())?;
             Some(NumberedRow {
                 row,
+                nth,
                 state,
                 is_written: written.is_some(),
                 name: None,
@@ -452,7 +456,6 @@ pub fn written(source: &Arc<Source>) -> Vec<WrittenSlide> {
     let table = tsv::read(source, COLUMNS, &mut mistakes);
     let rows = in_order(&table, &mut mistakes);
     let slide = |one: NumberedRow<'_>| {
-        let is_row = |row: &Row| std::ptr::eq(row, one.row);
         let told = filled(&table, one.row, "hidden")
             .is_some_and(|cell| flag(&cell, "hidden", &mut Diagnostics::new()));
         let cells = COLUMNS.iter().filter_map(|column| {
@@ -460,7 +463,7 @@ pub fn written(source: &Arc<Source>) -> Vec<WrittenSlide> {
             Some((column.name, cell.text.to_string()))
         });
         WrittenSlide {
-            row: table.rows.iter().position(is_row).unwrap_or_default(),
+            row: one.nth,
             place: first(&table, one.row).place,
             is_hidden: told || one.row.is_hidden,
             cells: cells.collect(),

@@ -5,7 +5,6 @@ use crate::deck::caption::{self, Caption, Captions, Images};
 use crate::deck::pictures::SceneNames;
 use crate::deck::sanitizer::Sanitizer;
 use crate::deck::settings::{self, RoleSettings, Settings};
-use crate::deck::slides::Slide;
 use crate::deck::{self, Deck};
 use crate::diagnostic::{Diagnostic, Diagnostics, Place, Source, any_mistake, suggest};
 use crate::draw::look::Looks;
@@ -52,74 +51,6 @@ pub struct Content {
     pub unsearched: usize,
     /// The results of searches, for the next build.
     pub kept: ResultCache,
-}
-
-/// Where readers first see a text, in the order in which people translate.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Seen {
-    /// On every slide, or on the cover.
-    Everywhere,
-    /// On the slide with this number.
-    On(u32, Part),
-    /// On no slide.
-    Nowhere,
-}
-
-/// A part of a slide.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Part {
-    /// Its row in the table.
-    Texts,
-    /// What its scene says.
-    Scene,
-    /// What its protocol says.
-    Protocol,
-}
-
-impl Content {
-    /// Where readers first see the text at this place of a deck.
-    pub fn seen(&self, text: &Place) -> Seen {
-        let path = &text.source.path;
-        let Some(deck) = self.deck.as_ref().filter(|_| !path.ends_with("deck.toml")) else {
-            return Seen::Everywhere;
-        };
-
-        let is_above = |place: &Place| place.source.path == *path && row(place) <= row(text);
-        let slides = deck.slides.iter().filter(|slide| is_above(&slide.place));
-        if let Some(slide) = slides.max_by_key(|slide| row(&slide.place)) {
-            return Seen::On(slide.number, Part::Texts);
-        }
-
-        let scenes = self.scenes.iter().filter(|scene| is_above(&scene.place));
-        if let Some(scene) = scenes.max_by_key(|scene| row(&scene.place)) {
-            return on(deck, scene, Part::Scene).unwrap_or(Seen::Nowhere);
-        }
-
-        self.scenes
-            .iter()
-            .filter_map(|scene| {
-                let play = scene.play.as_ref()?;
-                let is_from_here = play.setting.whole.source.path == *path;
-                on(deck, scene, Part::Protocol).filter(|_| is_from_here)
-            })
-            .min()
-            .unwrap_or(Seen::Nowhere)
-    }
-}
-
-/// The row of a place in a table, or its line.
-fn row(place: &Place) -> usize {
-    match place.cell() {
-        Some(cell) => cell.row as usize,
-        None => place.line_and_column().0,
-    }
-}
-
-/// A part of the first slide that shows a scene.
-fn on(deck: &Deck, scene: &Scene, part: Part) -> Option<Seen> {
-    let shows = |slide: &&Slide| slide.scene.as_ref() == Some(&scene.name);
-    let slide = deck.slides.iter().find(shows)?;
-    Some(Seen::On(slide.number, part))
 }
 
 /// Reads a deck and searches its protocols. Its texts are in the language of `translation` if there

@@ -2,11 +2,12 @@
 
 pub mod content;
 mod lint;
+mod seen;
 
 use crate::checker::threads;
 use crate::deck::slides::Slide;
 use crate::deck::{self, Deck, settings};
-use crate::diagnostic::{Diagnostic, Diagnostics, Place, Severity, Source, any_mistake, suggest};
+use crate::diagnostic::{Diagnostic, Diagnostics, Severity, Source, any_mistake, suggest};
 use crate::draw::animation;
 use crate::page::built_in;
 use crate::page::contents::Contents;
@@ -20,7 +21,8 @@ use crate::page::slide::Pages;
 use crate::page::templates::{self, Templates};
 use crate::scene::Scene;
 use crate::scene::play::Play;
-use crate::site::content::{Content, Seen};
+use crate::site::content::Content;
+use crate::site::seen::{FirstSeen, Seen};
 use crate::table::translation::Translation;
 use crate::verify::Searches;
 use crate::verify::cache::ResultCache;
@@ -256,14 +258,10 @@ pub fn untranslated(
     let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
     let content = content::read(inputs, Some(&translation), &files, on_progress, diagnostics);
 
-    let seen = |place: &Option<Place>| match place {
-        Some(place) => content.seen(place),
-        None => Seen::Everywhere,
-    };
-
-    let missing = translation.missing(|one| seen(&one.place));
+    let seen = FirstSeen::of(&content);
+    let missing = translation.missing(|one| seen.at(one.place.as_ref()));
     let new = missing.iter().filter(|one| !one.is_listed);
-    let rows = new.map(|one| match seen(&one.place) {
+    let rows = new.map(|one| match seen.at(one.place.as_ref()) {
         Seen::On(slide, _) => translation.row(&one.text, &slide.to_string()),
         _ => translation.row(&one.text, ""),
     });

@@ -3,6 +3,7 @@
 use crate::header::Column;
 use crate::keyed::Placed;
 use crate::tsv::{self, Cell};
+use diagnostic::report::DRAWN_MAX;
 use diagnostic::{Diagnostic, Diagnostics, Place, Source, short, suggest};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -169,7 +170,7 @@ impl Translation {
     /// The texts that have no translation, sorted by `order`. Each of them is there once.
     pub fn missing<T: Ord>(&self, order: impl Fn(&Untranslated) -> T) -> Vec<Untranslated> {
         let mut missing = self.missing.borrow().clone();
-        missing.sort_by_key(order);
+        missing.sort_by_cached_key(order);
 
         let mut seen = BTreeSet::new();
         missing.retain(|one| seen.insert(key(&one.text)));
@@ -201,12 +202,17 @@ impl Translation {
             diagnostics.push(Diagnostic::warning(place, message).help(help));
         }
 
-        for (key, (text, translation)) in &self.texts {
-            if asked.contains(key) || translation.value.trim().is_empty() {
-                continue;
-            }
+        let mut unasked: Vec<_> = self
+            .texts
+            .iter()
+            .filter(|(key, (_, it))| !asked.contains(*key) && !it.value.trim().is_empty())
+            .collect();
+        unasked.sort_by_key(|(_, (text, _))| text.place.range.start);
 
-            let help = match suggest::nearest(key, missing.iter().map(|one| one.text.as_str())) {
+        for (nth, (key, (text, _))) in unasked.into_iter().enumerate() {
+            // To compare each text with every other one takes long, and only the first are shown.
+            let others = missing.iter().filter(|_| nth < DRAWN_MAX);
+            let help = match suggest::nearest(key, others.map(|one| one.text.as_str())) {
                 Some(now) => format!("it is now `{}`", short(now)),
                 None => "correct the text, or remove the row".to_string(),
             };
