@@ -179,6 +179,27 @@ fn a_link_to_the_number_of_a_slide_leads_on() {
 }
 
 #[test]
+fn a_page_does_not_list_what_is_regular_in_its_deck() {
+    let rows = |states: &[u32]| -> String {
+        let rows = states.iter().map(|state| format!("{state}\tA\tB\t\n"));
+        rows.collect()
+    };
+    let (first, last) = (rows(&[0, 1, 2, 4, 7]), rows(&[10, 20, 30, 40, 45]));
+    let table = format!("page\ttitle\tsubtitle\tscene\n{first}\tLock\tB\tlock\n{last}");
+    let mut deck = inputs(table.as_bytes(), "[scene.lock]\ncast = { client = 1 }\n");
+    let short = "data-states=\"0-2,4,7,46,10-40/10,45\" data-pages=\"+5 lock +5\"";
+    assert!(page(&built(&deck), "20.html").contains(short));
+
+    // A script of the deck's own may only know the long form.
+    let own = b"document.body.dataset.pages".to_vec();
+    let files = &mut deck.templates.files;
+    files.insert("bundles/reader.js".to_string(), own);
+    let long = "data-states=\"0-2,4,7,46,10,20,30,40,45\" \
+                data-pages=\"index 1 2 4 7 lock 10 20 30 40 45\"";
+    assert!(page(&built(&deck), "20.html").contains(long));
+}
+
+#[test]
 fn a_hidden_slide_keeps_its_row_and_its_number() {
     let table = "title\tsubtitle\thidden\nA\t[x](2) and [y](3)\t\nB\t\tTRUE\nC\t\t0\n";
     let (site, messages) = build(&inputs(table.as_bytes(), ""));

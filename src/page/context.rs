@@ -315,7 +315,7 @@ pub struct DeckWords {
     pub language: String,
     /// The direction in which it is written.
     pub direction: Direction,
-    /// The states of all slides in order, as ranges: `0-23`, `0-3,7,4`.
+    /// The states of all slides in order, as ranges: `0-23`, `0-3,7,4`, `10-90/10`.
     pub states: String,
     /// The names of their pages without the ending, separated by spaces. Empty if all but the first
     /// are called by their states.

@@ -10,6 +10,7 @@ pub mod front;
 pub mod links;
 pub mod listing;
 pub mod older;
+mod order;
 pub mod overview;
 pub mod paper;
 pub mod parts;

@@ -18,7 +18,7 @@ use crate::page::fit::{self, UNIT};
 use crate::page::policy::{self, PLACEHOLDER, Sealed, seal, seal_around};
 use crate::page::series::{Series, encoded};
 use crate::page::templates::Templates;
-use crate::page::{LOW, ROOMY, SQUARE, UPRIGHT, WIDE, embed, listing, parts, wire};
+use crate::page::{LOW, ROOMY, SQUARE, UPRIGHT, WIDE, embed, listing, order, parts, wire};
 use crate::protocol::program::{Claim, LabelId};
 use crate::protocol::show;
 use crate::scene::play::{Dare, Play};
@@ -68,14 +68,19 @@ impl<'a> Pages<'a> {
         languages: Vec<OtherLanguage>,
     ) -> Pages<'a> {
         let settings = &deck.settings;
+        let form = if templates.has_own_code {
+            order::Form::Long
+        } else {
+            order::Form::Short
+        };
         let words = DeckWords {
             title: settings.title.clone(),
             description: settings.description.clone(),
             author: settings.author.clone(),
             language: settings.language.clone(),
             direction: Direction::of(&settings.language),
-            states: ranges(&deck.slides),
-            pages: names(&deck.slides),
+            states: order::states(&deck.slides, form),
+            pages: order::names(&deck.slides, form),
             last: deck.slides.last().map_or(0, |slide| slide.number),
             footer: deck.footer.html.clone(),
             logo: !deck.logo.is_empty(),
@@ -736,43 +741,6 @@ fn ending(words: &Words, word: &str, outcome: &str) -> String {
         .split(claims::BETWEEN_VALUES)
         .map(|value| words.value(value).to_string());
     format!("{word} {}", words.joined(all))
-}
-
-/// The names of all pages without the ending, or nothing if all but the first are called by their
-/// states.
-fn names(slides: &[Slide]) -> String {
-    if slides.iter().all(|slide| slide.former_page.is_none()) {
-        return String::new();
-    }
-
-    slides
-        .iter()
-        .map(|slide| slide.page.trim_end_matches(".html"))
-        .collect::<Vec<_>>()
-        .join(" ")
-}
-
-/// The states of the slides in order, as ranges: `0-3,7,4`.
-fn ranges(slides: &[Slide]) -> String {
-    let mut ranges: Vec<(u32, u32)> = Vec::new();
-    for slide in slides {
-        match ranges.last_mut() {
-            Some((_, last)) if *last + 1 == slide.state => *last = slide.state,
-            _ => ranges.push((slide.state, slide.state)),
-        }
-    }
-
-    ranges
-        .into_iter()
-        .map(|(first, last)| {
-            if first == last {
-                first.to_string()
-            } else {
-                format!("{first}-{last}")
-            }
-        })
-        .collect::<Vec<_>>()
-        .join(",")
 }
 
 #[cfg(test)]

@@ -25,6 +25,8 @@ pub struct Templates {
     files: TemplateFiles,
     /// Whether some templates of pages are the deck's own.
     has_own: bool,
+    /// Whether these or some scripts are.
+    pub has_own_code: bool,
     /// The styles.
     pub styles: Styles,
     /// The scripts.
@@ -93,10 +95,16 @@ impl Templates {
                 find_loads(file, diagnostics);
             }
         }
+
+        let has_own = own(files).next().is_some();
+        let has_scripts = files
+            .iter()
+            .any(|(path, file)| path.ends_with(".js") && !built_in::is_ours(file));
         Templates {
             tera,
             files: files.clone(),
-            has_own: own(files).next().is_some(),
+            has_own,
+            has_own_code: has_own || has_scripts,
             styles: Styles::new(files, &self::theme(theme)),
             scripts,
             sources: KnownSources::default(),

@@ -5,7 +5,7 @@ import test from "node:test";
 import { asTime, paceOf, stepsTo } from "../../web/present/pace.js";
 import { keyName } from "../../web/keyboard.js";
 import { actionOf, KEYS } from "../../web/reader/actions.js";
-import { endsOf, isMissing, numberOf, pageOf, statesOf } from "../../web/reader/deck.js";
+import { endsOf, isMissing, namesOf, numberOf, pageOf, statesOf } from "../../web/reader/deck.js";
 
 test("each key has one action, and is named as in the key table", () => {
   const keys = KEYS.flatMap(([, keys]) => keys.split(" "));
@@ -58,6 +58,11 @@ test("readers count slides, whatever the names of their pages", () => {
   assert.deepEqual(endsOf(statesOf("0-3")), { first: 0, last: 3 });
   // A text may mention a slide by its number in the table.
   assert.deepEqual([2, 9, 30].map((number) => numberOf(states, number)), [2, 4, 30]);
+});
+
+test("what is regular in the order of a deck can be left out", () => {
+  assert.deepEqual(statesOf("0-1,7,10-40/10"), [0, 1, 7, 10, 20, 30, 40]);
+  assert.deepEqual(namesOf("+2 lock 7"), [undefined, undefined, "lock", "7"]);
 });
 
 test("the pace of a talk is compared with the time", () => {

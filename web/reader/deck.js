@@ -2,14 +2,21 @@
 import { fill, word } from "../words.js";
 
 /**
- * Parses the states of a deck's slides, in order: `0-3,7` is 0, 1, 2, 3 and 7.
+ * Parses the states of a deck's slides, in order: `0-2,7,10-30/10` is 0, 1, 2, 7, 10, 20 and 30.
  * @param {string} written
  */
 export const statesOf = (written) =>
   written.split(",").flatMap((range) => {
-    const [first, last = first] = range.split("-").map(Number);
-    return Array.from({ length: last - first + 1 }, (_, nth) => first + nth);
+    const [first, last = first, step = 1] = range.split(/\D/).map(Number);
+    return Array.from({ length: (last - first) / step + 1 }, (_, nth) => first + nth * step);
   });
+
+/**
+ * Parses the names of a deck's pages, in order. `+2` stands for two that have none.
+ * @type {(written?: string) => (string | undefined)[] | undefined}
+ */
+export const namesOf = (written) =>
+  written?.split(" ").flatMap((name) => (name[0] === "+" ? [...Array(+name)] : name));
 
 /** The states of this page's deck. */
 export const states = () => statesOf(/** @type {string} */ (document.body.dataset.states));
@@ -41,7 +48,7 @@ export function numberOf(states, asked) {
  */
 export function pageOf(states, number) {
   const nth = number - endsOf(states).first;
-  const names = globalThis.document?.body?.dataset.pages?.split(" ");
+  const names = namesOf(globalThis.document?.body?.dataset.pages);
   return nth ? `${names?.[nth] ?? states[nth]}.html` : "index.html";
 }
 
