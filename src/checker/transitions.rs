@@ -990,6 +990,7 @@ impl<'a> Transitions<'a> {
             registers,
             others: None,
             is_heard: false,
+            is_seen: false,
         }
     }
 }

@@ -50,6 +50,11 @@ impl Message {
         )
     }
 
+    /// The locals with which a rule for it begins: what it carries, and its sender.
+    fn locals(&self, from: ActorId) -> Vec<Value> {
+        [self.carries.as_slice(), &[Value::Actor(from)]].concat()
+    }
+
     /// The approximate size of its values in bytes.
     pub fn bytes(&self) -> usize {
         self.carries.iter().map(Value::bytes).sum()
@@ -139,6 +144,8 @@ pub struct Acting<'a> {
     /// Whether its sentences are needed. If not, they are not created, but their values are still
     /// evaluated, so that errors are found.
     pub is_heard: bool,
+    /// Whether the texts that the picture shows for its messages are needed.
+    pub is_seen: bool,
 }
 
 /// The first values of an actor's registers. Durable registers keep the values in `kept`, if given.
@@ -156,6 +163,7 @@ pub fn first(
         registers: &[],
         others: None,
         is_heard: false,
+        is_seen: false,
     };
 
     let mut all = Vec::with_capacity(role.registers.len());
@@ -177,16 +185,13 @@ impl<'a> Acting<'a> {
     /// The effect of a message: runs the first rule for it whose guards hold. `None` if there is
     /// none.
     pub fn receive(&self, message: &Message, from: ActorId) -> Computed<Option<Effect>> {
-        let mut locals = message.carries.clone();
-        locals.push(Value::Actor(from));
+        let locals = message.locals(from);
         self.first_that_fits(&locals, |rule| rule.is_for(message.name))
     }
 
     /// Whether a message has an effect: whether the guards of a rule for it hold.
     pub fn takes(&self, message: &Message, from: ActorId) -> Computed<bool> {
-        let mut locals = message.carries.clone();
-        locals.push(Value::Actor(from));
-
+        let locals = message.locals(from);
         for rule in self.rules() {
             if rule.is_for(message.name) && self.holds(rule, &locals)? {
                 return Ok(true);
@@ -204,23 +209,21 @@ impl<'a> Acting<'a> {
     /// first value is not among them.
     pub fn enabled(&self) -> Computed<Vec<Choice>> {
         let mut all = Vec::new();
-        let mut alone = self.frame(&[]);
         for (rule, it) in self.rules().iter().enumerate() {
-            let is_seen = !it.looks || self.others.is_some();
-            if !is_seen || !matches!(it.trigger, Trigger::Action { begins: None, .. }) {
+            let can_look = !it.looks || self.others.is_some();
+            if !can_look || !matches!(it.trigger, Trigger::Action { begins: None, .. }) {
                 continue;
             }
 
-            // Most actions have no parameter, and so need neither a list of them nor a frame.
-            if it.choices().is_none() {
-                if failing(it, &mut alone)?.is_none() {
+            let Some(choices) = it.choices() else {
+                if self.holds(it, &[])? {
                     all.push(Choice::only(rule));
                 }
                 continue;
-            }
+            };
 
-            for (nth, locals) in self.parameters(rule)?.iter().enumerate() {
-                if self.holds(it, locals)? {
+            for (nth, parameter) in self.chosen_from(it, choices)?.into_iter().enumerate() {
+                if self.holds(it, &[parameter])? {
                     all.push(Choice { rule, nth });
                 }
             }
@@ -236,20 +239,25 @@ impl<'a> Acting<'a> {
             return Ok(vec![Vec::new()]);
         };
 
-        let all = self.frame(&[]).value(choices);
-        let all = all
-            .and_then(|all| members_of(&all))
-            .map_err(RuntimeError::at(&rule.range))?;
+        let all = self.chosen_from(rule, choices)?;
         Ok(all.into_iter().map(|one| vec![one]).collect())
+    }
+
+    /// The values from which the parameter of an action is chosen.
+    fn chosen_from(&self, rule: &Rule, choices: &Expr) -> Computed<Vec<Value>> {
+        let all = self.frame(&[]).value(choices);
+        all.and_then(|all| members_of(&all))
+            .map_err(RuntimeError::at(&rule.range))
     }
 
     /// The effect of an action that is enabled.
     pub fn act(&self, Choice { rule, nth }: Choice) -> Computed<Effect> {
-        let locals = &self.parameters(rule)?[nth];
-        Ok(Effect {
-            chosen: locals.first().cloned(),
-            ..self.run(rule, locals)?
-        })
+        let action = &self.rules()[rule];
+        let all = action.choices().map(|all| self.chosen_from(action, all));
+        let chosen = all.transpose()?.map(|mut all| all.swap_remove(nth));
+
+        let effect = self.run(rule, chosen.as_slice())?;
+        Ok(Effect { chosen, ..effect })
     }
 
     fn rules(&self) -> &'a [Rule] {
@@ -403,19 +411,22 @@ impl<'a> Acting<'a> {
 
     /// The text that the picture shows for a message; empty if it is not needed.
     fn shown_as(&self, texts: &[(Expr, Vec<TextPart>)], frame: &mut Frame<'_>) -> String {
-        let mut texts = texts.iter().filter(|_| self.is_heard);
+        let mut texts = texts.iter().filter(|_| self.is_seen);
         let text = texts.find(|(condition, _)| frame.truth(condition) == Ok(true));
         text.map_or(String::new(), |(_, parts)| {
             show::text_so_far(self.program, self.cluster, parts, frame)
         })
     }
 
-    fn frame(&self, locals: &[Value]) -> Frame<'a> {
+    fn frame<'l>(&self, locals: &'l [Value]) -> Frame<'l>
+    where
+        'a: 'l,
+    {
         Frame {
             me: Some(self.actor),
             registers: self.registers,
             others: self.others,
-            locals: locals.to_vec(),
+            locals: locals.into(),
             ..Frame::new(self.program, self.cluster)
         }
     }

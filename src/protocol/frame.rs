@@ -42,8 +42,8 @@ pub struct Frame<'a> {
     pub alive: u64,
     /// In a claim: the messages under way that a claim may ask about.
     pub under_way: &'a [UnderWay],
-    /// Values from the message, and quantified values.
-    pub locals: Vec<Value>,
+    /// Values from the message, and quantified values. Only a quantifier needs its own copy.
+    pub locals: Cow<'a, [Value]>,
 }
 
 impl<'a> Frame<'a> {
@@ -58,7 +58,21 @@ impl<'a> Frame<'a> {
             others: None,
             alive: 0,
             under_way: &[],
-            locals: Vec::new(),
+            locals: Cow::Borrowed(&[]),
+        }
+    }
+
+    /// Gives the local at this position a value, and forgets those after it.
+    pub fn bind(&mut self, at: usize, value: Value) {
+        self.forget(at);
+        self.locals.to_mut().push(value);
+    }
+
+    /// Forgets the locals from this position on.
+    pub fn forget(&mut self, from: usize) {
+        match &mut self.locals {
+            Cow::Borrowed(all) => *all = &all[..from.min(all.len())],
+            Cow::Owned(all) => all.truncate(from),
         }
     }
 
@@ -185,11 +199,12 @@ impl<'a> Frame<'a> {
         Ok(Value::List(tables.collect()))
     }
 
-    /// The value of an expression, without copying it if it is in a register.
+    /// The value of an expression, without copying it if it is in a register or a message.
     fn seen(&mut self, expr: &Expr) -> Result<Cow<'a, Value>, String> {
         let register = match expr {
             Expr::Register(at) => &self.registers[*at],
             Expr::RegisterOf(actor, role, register) => self.register_of(actor, *role, *register)?,
+            Expr::Local(at) if let Cow::Borrowed(all) = self.locals => &all[usize::from(*at)],
             _ => return Ok(Cow::Owned(self.value(expr)?)),
         };
         Ok(Cow::Borrowed(register))
@@ -326,8 +341,7 @@ impl<'a> Frame<'a> {
         let mut chosen: Option<(i32, Value)> = None;
 
         for member in members_of(domain)? {
-            self.locals.truncate(usize::from(first));
-            self.locals.push(member.clone());
+            self.bind(usize::from(first), member.clone());
             let number = self.number(body)?;
 
             let is_next = match &chosen {
@@ -341,7 +355,7 @@ impl<'a> Frame<'a> {
             }
         }
 
-        self.locals.truncate(usize::from(first));
+        self.forget(usize::from(first));
         Ok(chosen.map_or(Value::None, |(_, member)| member))
     }
 
@@ -371,8 +385,7 @@ impl<'a> Frame<'a> {
         let mut fault = None;
 
         for member in members_of(domain)? {
-            self.locals.truncate(usize::from(first));
-            self.locals.push(member.clone());
+            self.bind(usize::from(first), member.clone());
 
             // The result must not depend on the order of the members: an error for one member
             // counts only if no other member decides the result.
@@ -390,7 +403,7 @@ impl<'a> Frame<'a> {
             }
         }
 
-        self.locals.truncate(usize::from(first));
+        self.forget(usize::from(first));
         if let Some(message) = fault {
             return Err(message);
         }

@@ -76,6 +76,7 @@ pub fn untranslated(program: &Program, cluster: &Cluster, value: &Value) -> Stri
 fn value_in(words: &[String], program: &Program, cluster: &Cluster, value: &Value) -> String {
     match value {
         Value::None => "none".to_string(),
+        Value::Number(number @ 0..) => number.to_string(),
         Value::Number(number) => minus(&number.to_string()),
         Value::Word(word) => words[usize::from(*word)].replace('_', " "),
         Value::Actor(who) => actor(program, cluster, *who),
@@ -219,6 +220,10 @@ pub fn raw(program: &Program, cluster: &Cluster, value: &Value) -> String {
 /// A text as the picture shows it, with a dash for each `none`.
 /// `web/player/simulation/evaluate.js` does the same.
 pub fn with_dashes(text: &str) -> String {
+    if !text.contains("none") {
+        return text.to_string();
+    }
+
     text.split(", ")
         .map(|part| if part == "none" { "–" } else { part })
         .collect::<Vec<_>>()

@@ -71,7 +71,10 @@ pub const LIST_MAX: usize = 32;
 
 /// The members of a set, in their order.
 pub fn members(set: u64) -> impl Iterator<Item = ActorId> {
-    (0..64u8)
-        .filter(move |bit| set >> bit & 1 == 1)
-        .map(ActorId)
+    let mut left = set;
+    std::iter::from_fn(move || {
+        let first = (left != 0).then(|| left.trailing_zeros())?;
+        left &= left - 1;
+        Some(ActorId(first as u8))
+    })
 }

@@ -6,7 +6,6 @@ use crate::diagnostic::reader::Reader;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::evaluate::Registers;
 use crate::protocol::program::{Program, RoleId};
-use crate::protocol::value::ActorId;
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::play::Play;
 use crate::scene::random_runs::{RUNS, look_around};
@@ -18,7 +17,8 @@ use crate::simulation::fault::FaultSet;
 use crate::simulation::settle::Drive;
 use crate::simulation::timing::Timing;
 use crate::simulation::world::{EnvelopeId, World};
-use std::collections::{BTreeMap, VecDeque};
+use rustc_hash::FxHashSet;
+use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// Adds the opening picture to the scene: registers, crashed actors, and connections.
@@ -141,30 +141,32 @@ fn explored(setting: &Setting, cast: &Cast) -> Arc<Room> {
 /// Has room for everything that is seen in random runs.
 fn explore(setting: &Setting, cast: &Cast) -> Room {
     let mut room = Room::default();
+    let mut reader = Observer::new(setting, cast);
     for run in 0..RUNS {
-        let mut reader = Observer::new(setting, cast);
+        reader.next = EnvelopeId(0);
         look_around(setting, run, |world| reader.look(world, &mut room));
     }
     room
 }
 
-/// Watches one run from its opening on.
+/// Watches runs from their opening on.
 struct Observer<'a> {
     setting: &'a Setting,
-    cast: &'a Cast,
-    /// What each actor held when it was last looked at.
-    held: BTreeMap<ActorId, Registers>,
-    /// The first message that has not been looked at.
+    /// Who each actor is in the picture, and everything that it has been seen to hold. Most of that
+    /// comes again and again.
+    actors: Vec<(Option<Actor>, FxHashSet<Registers>)>,
+    /// The first message of this run that has not been looked at.
     next: EnvelopeId,
 }
 
 impl<'a> Observer<'a> {
     /// An observer who has seen nothing yet.
-    fn new(setting: &'a Setting, cast: &'a Cast) -> Observer<'a> {
+    fn new(setting: &'a Setting, cast: &Cast) -> Observer<'a> {
+        let actors = setting.cluster.actors();
+        let actors = actors.map(|id| (setting.actor(cast, id), FxHashSet::default()));
         Observer {
             setting,
-            cast,
-            held: BTreeMap::new(),
+            actors: actors.collect(),
             next: EnvelopeId(0),
         }
     }
@@ -172,23 +174,20 @@ impl<'a> Observer<'a> {
     /// Makes room for what is new since the last look.
     fn look(&mut self, world: &World, room: &mut Room) {
         let setting = self.setting;
-        for id in setting.cluster.actors() {
-            let Some(actor) = setting.actor(self.cast, id) else {
+        for (id, (actor, held)) in setting.cluster.actors().zip(&mut self.actors) {
+            let holds = &world.actors[id].registers;
+            let Some(actor) = actor.filter(|_| !held.contains(holds)) else {
                 continue;
             };
-            let holds = &world.actors[id].registers;
-            if self.held.get(&id) == Some(holds) {
-                continue;
-            }
 
-            self.held.insert(id, holds.clone());
+            held.insert(holds.clone());
             let forms: Vec<ValueForm> = values(setting, world, id).map(|(.., form)| form).collect();
             room.hold(actor, &forms);
         }
 
         for envelope in world.flying.iter().filter(|it| it.id >= self.next) {
-            let actor = |id| setting.actor(self.cast, id);
-            if let (Some(from), Some(to)) = (actor(envelope.from), actor(envelope.to)) {
+            let [from, to] = [envelope.from, envelope.to].map(|id| self.actors[id].0);
+            if let (Some(from), Some(to)) = (from, to) {
                 let words = message(&setting.program, &setting.cluster, envelope);
                 room.carry(from, to, &words);
             }

@@ -8,6 +8,7 @@ use crate::simulation::chance::Stream;
 use crate::simulation::fault::Fault;
 use crate::simulation::timeline::{Act, Stage, Timeline, Until};
 use crate::simulation::world::{Envelope, World};
+use std::collections::btree_map::{BTreeMap, Entry};
 
 /// The number of runs.
 pub const RUNS: u32 = 16;
@@ -18,19 +19,27 @@ const PAUSE_MS: u32 = 300;
 
 /// Plays a random run, and calls `see` with the world before each click, if it has changed.
 pub fn look_around(setting: &Setting, run: u32, mut see: impl FnMut(&World)) {
-    let Ok(first) = World::first(setting.rules()) else {
+    let Ok(mut first) = World::first(setting.rules()) else {
         return;
     };
+    first.is_silent = true;
+
     let timing = usize::try_from(run).unwrap_or(0) % setting.timings.len();
     let stage = Stage {
         opening: &first,
         ..setting.stage(timing)
     };
 
-    let mut chance = Stream::new([run, 1, 2, 3]);
     // A run that cannot continue has been seen as far as it went.
     let Ok(mut timeline) = Timeline::open(stage) else {
         return;
+    };
+
+    let mut reader = RandomReader {
+        setting,
+        stage,
+        chance: Stream::new([run, 1, 2, 3]),
+        offers: BTreeMap::new(),
     };
 
     let mut seen = None;
@@ -38,56 +47,68 @@ pub fn look_around(setting: &Setting, run: u32, mut see: impl FnMut(&World)) {
         let now = Some(timeline.events.len());
         if std::mem::replace(&mut seen, now) != now {
             see(&timeline.world);
+            reader.offers.clear();
         }
-        if go_on(setting, stage, &mut timeline, &mut chance).is_err() {
+        if reader.go_on(&mut timeline).is_err() {
             return;
         }
     }
 }
 
-/// Lets a reader click once, and time pass.
-fn go_on(
-    setting: &Setting,
-    stage: Stage<'_>,
-    timeline: &mut Timeline,
-    chance: &mut Stream,
-) -> Computed<()> {
-    let now = timeline.now + PAUSE_MS;
-    if let Some(act) = click(setting, stage, timeline, chance)? {
-        timeline.click(stage, act)?;
-    }
-    timeline.run(stage, Until::Time(now))
+/// Somebody who clicks at random.
+struct RandomReader<'a> {
+    setting: &'a Setting,
+    stage: Stage<'a>,
+    chance: Stream,
+    /// What actors have offered since the last event. Many runs are over long before the last
+    /// click.
+    offers: BTreeMap<ActorId, Vec<Act>>,
 }
 
-/// Usually an actor acts or, where readers deliver messages, one of these arrives; now and then an
-/// actor crashes or restarts. `None` if the actor can do nothing.
-fn click(
-    setting: &Setting,
-    stage: Stage<'_>,
-    timeline: &Timeline,
-    chance: &mut Stream,
-) -> Computed<Option<Act>> {
-    let actors: Vec<ActorId> = setting.cluster.actors().collect();
-    let count = u32::try_from(actors.len()).expect("a cast has a limit");
-    let actor = actors[chance.below(count) as usize];
-
-    let is_alive = timeline.world.actors[actor].alive;
-
-    let waiting: Vec<&Envelope> = timeline
-        .world
-        .flying
-        .iter()
-        .filter(|_| stage.drive.is_network())
-        .collect();
-
-    let act = match chance.below(10) {
-        1..=6 if !waiting.is_empty() => {
-            let Envelope { from, to, nth, .. } = chance.one_of(&waiting).expect("there is one");
-            Act::Deliver(*from, *to, *nth)
+impl RandomReader<'_> {
+    /// Clicks once, and lets time pass.
+    fn go_on(&mut self, timeline: &mut Timeline) -> Computed<()> {
+        let now = timeline.now + PAUSE_MS;
+        if let Some(act) = self.click(timeline)? {
+            timeline.click(self.stage, act)?;
         }
-        0 if setting.faults.has(Fault::Kill) && is_alive => Act::Actor(Fault::Kill, actor),
-        _ if setting.faults.has(Fault::Restart) && !is_alive => Act::Actor(Fault::Restart, actor),
-        _ => return Ok(chance.one_of(&timeline.offers(stage, actor)?)),
-    };
-    Ok(Some(act))
+        timeline.run(self.stage, Until::Time(now))
+    }
+
+    /// Usually an actor acts or, where readers deliver messages, one of these arrives; now and then
+    /// an actor crashes or restarts. `None` if the actor can do nothing.
+    fn click(&mut self, timeline: &Timeline) -> Computed<Option<Act>> {
+        let Setting {
+            cluster, faults, ..
+        } = self.setting;
+        let nth = self.chance.below(cluster.size().into());
+        let actor = ActorId(u8::try_from(nth).expect("a cast has a limit"));
+        let is_alive = timeline.world.actors[actor].alive;
+
+        let waiting: Vec<&Envelope> = if self.stage.drive.is_network() {
+            timeline.world.flying.iter().collect()
+        } else {
+            Vec::new()
+        };
+
+        let act = match self.chance.below(10) {
+            1..=6 if !waiting.is_empty() => {
+                let envelope = self.chance.one_of(&waiting).expect("there is one");
+                Act::Deliver(envelope.from, envelope.to, envelope.nth)
+            }
+            0 if faults.has(Fault::Kill) && is_alive => Act::Actor(Fault::Kill, actor),
+            _ if faults.has(Fault::Restart) && !is_alive => Act::Actor(Fault::Restart, actor),
+            _ => return self.offered(timeline, actor),
+        };
+        Ok(Some(act))
+    }
+
+    /// One of the things that an actor offers.
+    fn offered(&mut self, timeline: &Timeline, actor: ActorId) -> Computed<Option<Act>> {
+        let offers = match self.offers.entry(actor) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(timeline.offers(self.stage, actor)?),
+        };
+        Ok(self.chance.one_of(offers))
+    }
 }

@@ -1,6 +1,7 @@
 //! Turns what actors hold and send into what a picture shows of it.
 
 use crate::protocol::cluster::Cluster;
+use crate::protocol::evaluate::Message;
 use crate::protocol::program::{
     Expr, Function, Program, Register, RegisterId, RegisterText, RoleId, TextPart,
 };
@@ -59,6 +60,20 @@ impl ValueForm {
 /// the message and everything it carries.
 pub fn message(program: &Program, cluster: &Cluster, envelope: &Envelope) -> String {
     let Envelope { message, shown, .. } = envelope;
+    let text = if shown.is_empty() {
+        spelt_out(program, cluster, message)
+    } else {
+        shown.clone()
+    };
+
+    match text.char_indices().nth(MESSAGE_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text,
+    }
+}
+
+/// The name of a message, and everything it carries.
+fn spelt_out(program: &Program, cluster: &Cluster, message: &Message) -> String {
     let name = program.messages[message.name].replace('_', " ");
     let carried = message
         .carries
@@ -70,15 +85,10 @@ pub fn message(program: &Program, cluster: &Cluster, envelope: &Envelope) -> Str
         .collect::<Vec<_>>()
         .join(", ");
 
-    let text = match (shown.is_empty(), carried.is_empty()) {
-        (false, _) => shown.clone(),
-        (true, true) => name,
-        (true, false) => format!("{name} {carried}"),
-    };
-
-    match text.char_indices().nth(MESSAGE_MAX) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text,
+    if carried.is_empty() {
+        name
+    } else {
+        format!("{name} {carried}")
     }
 }
 

@@ -376,7 +376,7 @@ pub fn said(rules: Rules<'_>, claim: &Claim, world: &World) -> String {
 pub fn said_for(rules: Rules<'_>, claim: &Claim, world: &World, members: Vec<Value>) -> String {
     let seen = Observation::of(world, &claim.condition);
     let mut frame = Frame {
-        locals: members,
+        locals: members.into(),
         ..seen.frame(rules)
     };
     show::text_so_far(rules.program, rules.cluster, &claim.say, &mut frame)
@@ -535,14 +535,13 @@ impl Deciding<'_> {
         };
 
         for member in all {
-            self.frame.locals.truncate(at);
-            self.frame.locals.push(member.clone());
+            self.frame.bind(at, member.clone());
             if self.any(locals.clone(), all, visit) {
                 return true;
             }
         }
 
-        self.frame.locals.truncate(at);
+        self.frame.forget(at);
         false
     }
 }

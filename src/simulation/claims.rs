@@ -142,11 +142,11 @@ fn collect(
 ) {
     let (Expr::Each(_, first, names, domain, inner), Some(depth)) = (body, depth.checked_sub(1))
     else {
-        return found(frame.locals.clone(), frame.value(body));
+        return found(frame.locals.to_vec(), frame.value(body));
     };
 
     match frame.value(domain).and_then(|all| members_of(&all)) {
-        Err(why) => found(frame.locals.clone(), Err(why)),
+        Err(why) => found(frame.locals.to_vec(), Err(why)),
         Ok(all) => {
             let locals = usize::from(*first) + names.len();
             go_through(frame, &all, locals, &mut |frame| {
@@ -169,9 +169,9 @@ fn go_through(
 
     for member in all {
         let before = frame.locals.len();
-        frame.locals.push(member.clone());
+        frame.bind(before, member.clone());
         go_through(frame, all, locals, visit);
-        frame.locals.truncate(before);
+        frame.forget(before);
     }
 }
 

@@ -107,7 +107,7 @@ pub struct Timeline {
     pub events: Vec<Event>,
     /// When each message was sent and when it arrives, in milliseconds, by its id.
     pub flights: BTreeMap<EnvelopeId, (u32, u32)>,
-    /// For each channel, when the last message that was sent on it arrives.
+    /// For each channel that keeps order, when the last message that was sent on it arrives.
     latest: BTreeMap<Channel, u32>,
     /// The positions of the clicks that had no effect.
     pub idle: Vec<usize>,
@@ -184,8 +184,8 @@ impl Timeline {
         };
 
         // The world may open with messages in flight.
-        for envelope in &stage.opening.flying {
-            timeline.depart(stage, envelope);
+        for nth in 0..stage.opening.flying.len() {
+            timeline.depart(stage, nth);
         }
 
         for actor in stage.rules.cluster.actors() {
@@ -505,8 +505,7 @@ impl Timeline {
             // Messages in flight are stored in the order in which they were sent.
             let flying = &self.world.flying;
             let at = flying.binary_search_by_key(id, |envelope| envelope.id);
-            let envelope = flying[at.expect("what was sent is under way")].clone();
-            self.depart(stage, &envelope);
+            self.depart(stage, at.expect("what was sent is under way"));
         }
 
         self.events.push(Event {
@@ -571,25 +570,27 @@ impl Timeline {
         Ok(())
     }
 
-    /// Sends a message on its way.
-    fn depart(&mut self, stage: Stage<'_>, envelope: &Envelope) {
+    /// Sends the `nth` message in flight on its way.
+    fn depart(&mut self, stage: Stage<'_>, nth: usize) {
+        let envelope = &self.world.flying[nth];
         let arrives = self.arrival(stage, envelope);
         let at = arrives.unwrap_or(RUN_MS_MAX);
         self.flights.insert(envelope.id, (self.now, at));
 
         if arrives.is_some() {
             self.queue.add(at, Due::Arrives(envelope.id));
+            if stage.rules.program.keeps_order() {
+                self.latest.insert(envelope.channel(stage.rules), at);
+            }
         }
     }
 
     /// When a message arrives that is sent now; `None` if it waits for the reader. Where channels
     /// keep order, it arrives after the one before it, even if that one gets lost: so a loss does
     /// not change when other messages arrive.
-    fn arrival(&mut self, stage: Stage<'_>, envelope: &Envelope) -> Option<u32> {
+    fn arrival(&self, stage: Stage<'_>, envelope: &Envelope) -> Option<u32> {
         let Envelope { from, to, nth, .. } = *envelope;
-        let channel = envelope.channel(stage.rules);
-        let keeps_order = stage.rules.program.keeps_order();
-        let before = self.latest.get(&channel).filter(|_| keeps_order);
+        let before = self.latest.get(&envelope.channel(stage.rules));
 
         let arrives = if let Some(told) = stage.told.filter(|_| self.is_told) {
             // A story may have been written when channels did not keep order.
@@ -605,7 +606,6 @@ impl Timeline {
             self.now + latency
         };
 
-        self.latest.insert(channel, arrives);
         Some(arrives)
     }
 }

@@ -141,6 +141,9 @@ pub struct World {
     pub counts: Counts,
     /// How many messages each actor has sent to each other.
     carried: Vec<u32>,
+    /// Whether steps have no sentences, because nobody would read them.
+    #[serde(skip)]
+    pub is_silent: bool,
 }
 
 /// How many messages were sent, and what became of them.
@@ -222,6 +225,7 @@ impl World {
             actors,
             flying: Vec::new(),
             counts: Counts::default(),
+            is_silent: false,
         })
     }
 
@@ -350,7 +354,8 @@ impl World {
             actor,
             registers: &self.actors[actor].registers,
             others: Some(self),
-            is_heard: true,
+            is_heard: !self.is_silent,
+            is_seen: true,
         }
     }
 
@@ -436,21 +441,15 @@ impl World {
         &mut self,
         rules: Rules<'_>,
         actor: ActorId,
-        effect: Effect,
+        mut effect: Effect,
         empty: Happened,
     ) -> Happened {
-        let said = if effect.said.is_empty() {
+        if effect.said.is_empty() && !self.is_silent {
             let Rules { program, cluster } = rules;
             let before = &self.actors[actor].registers;
-            show::changes(program, cluster, actor, before, &effect.registers)
-        } else {
-            effect.said.clone()
-        };
-
-        Happened {
-            said,
-            ..self.perform(rules, actor, effect, empty)
+            effect.said = show::changes(program, cluster, actor, before, &effect.registers);
         }
+        self.perform(rules, actor, effect, empty)
     }
 
     fn kill(&mut self, rules: Rules<'_>, actor: ActorId) -> Option<Happened> {
