@@ -22,7 +22,7 @@ const NAME_MIN: i32 = 15;
 pub const TO_BUBBLE: i32 = 45;
 
 /// How the parts of a card are arranged.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Form {
     /// The badge, and beside it names on the left and values on the right.
     Rows,

@@ -61,6 +61,10 @@ pub struct Track {
 /// The lines between these pairs of roles, which go around all actors, from the inside to the
 /// outside. In this order, they do not cross.
 pub fn around_all(scene: &Scene, roles: &BTreeSet<(usize, usize)>) -> Vec<(Actor, Actor)> {
+    if roles.is_empty() {
+        return Vec::new();
+    }
+
     let mut lines: Vec<(Actor, Actor)> = scene
         .connections
         .iter()
@@ -395,19 +399,22 @@ fn seen(
         .at
         .iter()
         .filter(|(_, card)| line.meets(**card, CLEAR + 1));
-    let (own, others): (Vec<_>, Vec<_>) =
-        near.partition(|(actor, _)| **actor == from || **actor == to);
+    let near: Vec<(bool, Area)> = near
+        .map(|(actor, card)| ([from, to].contains(actor), *card))
+        .collect();
 
     let points = points(corners);
     let dot = Size {
         width: 0,
         height: 0,
     };
-    let is_free = !points.iter().any(|point| covers(&others, point, dot, 4));
+    let mut others = near.iter().filter(|(is_own, _)| !is_own);
+    let is_free = !others.any(|(_, card)| points.iter().any(|at| covers(*card, *at, dot, 4)));
 
     let pieces: Vec<&[Point]> = points
-        .split(|point| {
-            covers(&own, point, message, CLEAR) || covers(&others, point, message, CLEAR)
+        .split(|at| {
+            near.iter()
+                .any(|(_, card)| covers(*card, *at, message, CLEAR))
         })
         .filter(|piece| !piece.is_empty())
         .collect();
@@ -428,15 +435,14 @@ fn seen(
     (longest, is_clear)
 }
 
-/// Whether something of this size around a point would cover one of these cards, or get too close.
-fn covers(cards: &[(&Actor, &Area)], point: &Point, size: Size, air: i32) -> bool {
-    let area = Area::around(*point, size);
-    cards.iter().any(|(_, card)| area.meets(**card, air))
+/// Whether something of this size around a point would cover a card, or get too close.
+fn covers(card: Area, point: Point, size: Size, air: i32) -> bool {
+    Area::around(point, size).meets(card, air)
 }
 
 /// Points along a line, evenly spaced on each of its segments.
 fn points(corners: &[Point]) -> Vec<Point> {
-    let mut points = Vec::new();
+    let mut points = Vec::with_capacity(corners.len() * (POINTS as usize + 1));
     for ends in corners.windows(2) {
         for nth in 0..=POINTS {
             let on = |from: i32, to: i32| from + (to - from) * nth / POINTS;

@@ -23,6 +23,7 @@ use crate::draw::room::{LETTERS_MIN, Room, TALL};
 use crate::scene::Scene;
 use crate::scene::cast::Actor;
 use crate::scene::describe;
+use rustc_hash::FxHashMap;
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -197,35 +198,40 @@ fn in_rows(scene: &Scene, room: Room) -> Arrangement {
         is_tall: false,
         ..room
     };
-    cheaper(place(scene, room), place(scene, columns))
+    cheapest(scene, &[room, columns])
 }
 
 fn in_columns(scene: &Scene, room: Room) -> Arrangement {
-    let columns = place(scene, room);
     let [(_, count)] = scene.cast.roles[..] else {
-        return columns.1;
+        return cheapest(scene, &[room]);
     };
     if room.is_tall || (count > 2 && !scene.connections.is_empty()) {
-        return columns.1;
+        return cheapest(scene, &[room]);
     }
 
     let row = Room {
         is_tall: true,
         ..room
     };
-    cheaper(place(scene, row), columns)
+    cheapest(scene, &[row, room])
 }
 
-/// The cheaper of two arrangements, or the first one if they cost the same.
-fn cheaper(one: (i32, Arrangement), other: (i32, Arrangement)) -> Arrangement {
-    if other.0 < one.0 { other.1 } else { one.1 }
+/// The cheapest arrangement in any of these rooms, or in the first one if they cost the same.
+fn cheapest(scene: &Scene, rooms: &[Room]) -> Arrangement {
+    let best = rooms
+        .iter()
+        .fold(None, |best, room| place(scene, *room, best));
+    best.map_or_else(|| Layout::new(scene, rooms[0]).overflow(), |(_, best)| best)
 }
 
-/// Finds the cheapest arrangement of a scene that fits into `room`, with its price.
-fn place(scene: &Scene, room: Room) -> (i32, Arrangement) {
+/// An arrangement, and its price.
+type Priced = (i32, Arrangement);
+
+/// Finds the cheapest arrangement of a scene that fits into `room`, if it is cheaper than the `best`
+/// one so far.
+fn place(scene: &Scene, room: Room, mut best: Option<Priced>) -> Option<Priced> {
     let layout = Layout::new(scene, room);
-    let mut best: Option<(i32, Arrangement)> = None;
-    let (mut forms, mut needs) = (BTreeMap::new(), BTreeMap::new());
+    let (mut forms, mut needs) = (FxHashMap::default(), FxHashMap::default());
 
     for plan in layout.plans() {
         // From small letters to large ones: if the smallest that would be cheaper do not fit, then
@@ -269,7 +275,7 @@ fn place(scene: &Scene, room: Room) -> (i32, Arrangement) {
             }
         }
     }
-    best.unwrap_or_else(|| (i32::MAX, layout.overflow()))
+    best
 }
 
 /// One card for each role.
@@ -289,6 +295,12 @@ struct Layout<'a> {
     counts: Vec<i32>,
     /// The pairs of roles that send to each other, each in the order of the cast.
     pairs: Pairs,
+    /// The same, each with the number of its lines.
+    lines: Vec<(Pair, i32)>,
+    /// The pairs between which messages have been seen, even if there are no lines.
+    talking: Vec<Pair>,
+    /// Whether the actors of each role send to each other.
+    are_peers: Vec<bool>,
     /// The ways of sharing columns. In the first one, nobody does.
     seatings: Vec<Seating>,
     /// The lines beside the actors of each role of peers, if these do not stand on an ellipse.
@@ -305,11 +317,11 @@ struct Layout<'a> {
 #[derive(Default)]
 struct Sizes {
     /// The card of a role.
-    cards: BTreeMap<CardKey, Rc<Card>>,
+    cards: FxHashMap<CardKey, Rc<Card>>,
     /// The width of the name of a role.
-    names: BTreeMap<(usize, i32), i32>,
+    names: FxHashMap<(usize, i32), i32>,
     /// The size of the widest message between two roles.
-    messages: BTreeMap<MessageKey, Size>,
+    messages: FxHashMap<MessageKey, Size>,
 }
 
 /// A role, the form of its card, the font size and the row height.
@@ -368,11 +380,12 @@ impl<'a> Layout<'a> {
     fn new(scene: &'a Scene, room: Room) -> Layout<'a> {
         let roles = &scene.cast.roles;
 
-        let pairs: Pairs = scene
-            .connections
-            .iter()
-            .map(|(one, other)| (one.role, other.role))
-            .collect();
+        let mut lines: BTreeMap<Pair, i32> = BTreeMap::new();
+        for (one, other) in &scene.connections {
+            *lines.entry((one.role, other.role)).or_default() += 1;
+        }
+        let pairs: Pairs = lines.keys().copied().collect();
+        let are_peers = (0..roles.len()).map(|role| pairs.contains(&(role, role)));
 
         let peers = pairs.iter().filter(|(one, other)| one == other);
         let tracks = peers.map(|(role, _)| {
@@ -391,6 +404,9 @@ impl<'a> Layout<'a> {
             contents: contents.collect(),
             counts: roles.iter().map(|(_, count)| i32::from(*count)).collect(),
             tracks: tracks.collect(),
+            lines: lines.into_iter().collect(),
+            talking: scene.widest_messages.keys().copied().collect(),
+            are_peers: are_peers.collect(),
             pairs,
             seatings: Vec::new(),
             names: names.collect(),
@@ -428,12 +444,12 @@ impl<'a> Layout<'a> {
 
     /// Whether messages pass between two roles. The author may have left out the lines.
     fn do_talk(&self, pair: Pair) -> bool {
-        self.pairs.contains(&pair) || self.scene.widest_messages.contains_key(&pair)
+        self.pairs.contains(&pair) || self.talking.contains(&pair)
     }
 
     /// Whether the actors of a role send to each other.
     fn is_peer(&self, role: usize) -> bool {
-        self.pairs.contains(&(role, role))
+        self.are_peers[role]
     }
 
     /// All choices except that of letters, cheapest first.
@@ -565,19 +581,17 @@ impl<'a> Layout<'a> {
 
     /// The size of the widest message between two roles.
     fn message(&self, pair: Pair, choice: &Choice) -> Size {
-        let text = self.scene.widest_messages.get(&pair);
-        let Some(text) = text.filter(|text| !text.is_empty()) else {
-            return Size {
+        let measured = || match self.scene.widest_messages.get(&pair) {
+            Some(text) if !text.is_empty() => connection::pill(text, choice.letters, choice.lines),
+            _ => Size {
                 width: 0,
                 height: 0,
-            };
+            },
         };
 
         let key = (pair, choice.letters.value, choice.lines);
         let messages = &mut self.measured.borrow_mut().messages;
-        *messages
-            .entry(key)
-            .or_insert_with(|| connection::pill(text, choice.letters, choice.lines))
+        *messages.entry(key).or_insert_with(measured)
     }
 
     /// The card of a role.
@@ -873,9 +887,8 @@ impl<'a> Layout<'a> {
 
     /// Whether messages cross the gap after column `before` in a straight line.
     fn is_crossed(&self, before: usize, choice: &Choice, around: &Pairs) -> bool {
-        self.scene
-            .widest_messages
-            .keys()
+        self.talking
+            .iter()
             .any(|pair| self.columns_of(*pair, choice).contains(&before) && !around.contains(pair))
     }
 
@@ -901,7 +914,7 @@ impl<'a> Layout<'a> {
     /// What messages need in the gap after column `before`.
     fn way(&self, before: usize, choice: &Choice, around: &Pairs) -> i32 {
         let is_tall = self.room.is_tall;
-        let crossing = self.scene.widest_messages.keys().filter(|pair| {
+        let crossing = self.talking.iter().filter(|pair| {
             let gaps = self.columns_of(**pair, choice);
             // In rows, messages that go around other roles are dots.
             let is_dot = is_tall && around.contains(*pair);
@@ -964,11 +977,12 @@ impl<'a> Layout<'a> {
             return 1;
         }
 
-        let lines = self.scene.connections.iter().map(|(a, b)| (a.role, b.role));
-        let crossing = lines.filter(|pair| {
+        let crossing = self.lines.iter().filter(|(pair, _)| {
             self.columns_of(*pair, choice).contains(&before) && !around.contains(pair)
         });
-        let widths: i32 = crossing.map(|pair| self.message(pair, choice).width).sum();
+        let widths: i32 = crossing
+            .map(|(pair, count)| count * self.message(*pair, choice).width)
+            .sum();
         ((2 * widths + self.room.width) / (2 * self.room.width)).clamp(1, ROWS_MAX)
     }
 

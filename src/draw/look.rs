@@ -196,7 +196,7 @@ impl Looks {
     /// The accent colour in light mode that a class carries, if any.
     pub fn accent(&self, class: &str) -> Option<&str> {
         let colour = if class == "primary" { "server" } else { class };
-        self.light(colour).filter(|_| COLOURS.contains(&colour))
+        COLOURS.contains(&colour).then(|| self.light(colour))?
     }
 
     /// The look of a role.

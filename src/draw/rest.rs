@@ -5,7 +5,7 @@
 //! plays.
 
 use crate::draw::area::{Area, Point, Size, point};
-use crate::draw::arrangement::{Arrangement, Connection};
+use crate::draw::arrangement::Arrangement;
 use crate::draw::connection::CLEAR;
 use crate::scene::cast::Actor;
 use std::ops::Range;
@@ -52,7 +52,9 @@ pub struct Message {
 pub struct Space<'a> {
     /// Where the actors and the lines between them are.
     pub arrangement: &'a Arrangement,
-    /// The names of the roles.
+    /// The areas of the actors …
+    pub actors: Vec<Area>,
+    /// … and of the names of the roles.
     pub names: Vec<Area>,
     /// The picture, which messages do not leave.
     pub frame: Area,
@@ -199,13 +201,15 @@ fn free_places(message: &Message, space: &Space<'_>, size: Size, is_short: bool)
 
     let (from, to) = message.ends;
     let ends = (from.min(to), from.max(to));
-    let others: Vec<&Connection> = space
+    let others: Vec<&[Point]> = space
         .arrangement
         .connections
         .iter()
         .filter(|line| (line.from, line.to) != ends)
+        .flat_map(|line| line.corners.windows(2))
         .collect();
 
+    let own: Vec<&[Point]> = message.line.windows(2).collect();
     let (start, end) = (message.line[0], message.line[message.line.len() - 1]);
 
     let mut places = Vec::new();
@@ -218,8 +222,8 @@ fn free_places(message: &Message, space: &Space<'_>, size: Size, is_short: bool)
             }
 
             // It must be clear to which line it belongs.
-            let own = distance([&message.line], area);
-            let other = distance(others.iter().map(|line| &line.corners), area);
+            let own = distance(&own, area);
+            let other = distance(&others, area);
             let near = if other < own - STRAYS_FROM {
                 STRAYS
             } else {
@@ -246,7 +250,7 @@ fn free_places(message: &Message, space: &Space<'_>, size: Size, is_short: bool)
 impl Space<'_> {
     /// Whether a message covers nothing here.
     pub fn is_free(&self, area: Area) -> bool {
-        let mut actors = self.arrangement.at.values();
+        let mut actors = self.actors.iter();
         let mut names = self.names.iter();
         self.frame.contains(area)
             && !actors.any(|actor| area.meets(*actor, CLEAR - 1))
@@ -412,10 +416,9 @@ pub fn until(line: &[Point], part: f64) -> Line {
     way
 }
 
-/// How far the middle of an area is from the nearest of these lines.
-fn distance<'a>(lines: impl IntoIterator<Item = &'a Line>, area: Area) -> f64 {
-    let pieces = lines.into_iter().flat_map(|line| line.windows(2));
-    let squares = pieces.map(|ends| {
+/// How far the middle of an area is from the nearest of these straight pieces of lines.
+fn distance(pieces: &[&[Point]], area: Area) -> f64 {
+    let squares = pieces.iter().map(|ends| {
         let dx = f64::from(ends[1].x - ends[0].x);
         let dy = f64::from(ends[1].y - ends[0].y);
         let right = f64::from(area.x - ends[0].x);

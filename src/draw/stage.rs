@@ -393,6 +393,7 @@ fn placed(scene: &Scene, looks: &Looks, arrangement: &Arrangement, actor: Actor)
 pub(super) fn space<'a>(scene: &Scene, arrangement: &'a Arrangement) -> Space<'a> {
     Space {
         arrangement,
+        actors: arrangement.at.values().copied().collect(),
         names: places_of_names(scene, arrangement),
         frame: used(arrangement),
     }

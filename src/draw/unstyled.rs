@@ -3,8 +3,9 @@
 //! which do not know its variables. Where the style applies, it overrides all of them.
 
 use crate::draw::look::Looks;
-use std::collections::BTreeMap;
+use rustc_hash::FxHashMap;
 use std::fmt::Write;
+use std::sync::LazyLock;
 use svg::node::Node;
 
 /// Attributes with their values.
@@ -166,13 +167,18 @@ struct Markup<'a> {
 impl Markup<'_> {
     /// Adds an element, or a text.
     fn add(&mut self, element: &dyn Node, around: &Around<'_>) {
-        let Some(attributes) = element.get_attributes() else {
-            return self.write(format_args!("{element}"));
+        let Some(own) = element.get_attributes() else {
+            return write!(self.text, "{element}").expect("writing to memory cannot fail");
         };
 
         let name = element.get_name();
-        let class = attributes.get("class").map_or("", |class| &**class);
-        let classes: Vec<&str> = class.split(' ').collect();
+        // There is room for those that its classes add.
+        let mut attributes = Vec::with_capacity(own.len() + 4);
+        attributes.extend(own.iter().map(|(name, value)| (name.as_str(), &**value)));
+
+        let class = attributes.iter().find(|(name, _)| *name == "class");
+        let class = class.map_or("", |(_, class)| *class);
+        let classes: Vec<&str> = class.split_ascii_whitespace().collect();
         let looks = self.looks;
         let accent = if classes.contains(&"dead") {
             looks.light("muted")
@@ -183,35 +189,35 @@ impl Markup<'_> {
                 .or(around.accent)
         };
 
-        let mut attributes: BTreeMap<&str, &str> = attributes
-            .iter()
-            .map(|(name, value)| (name.as_str(), &**value))
-            .collect();
         // Nobody sees what is inside a hidden element.
         if !around.is_hidden {
-            let painted = painted(name, &classes, around.classes);
-            attributes.extend(painted.filter_map(|(name, value)| {
+            for (name, value) in painted(name, &classes, around.classes) {
                 let value = match value.strip_prefix("--") {
                     Some("accent") => accent,
                     Some(colour) => looks.light(colour),
                     None => Some(value),
                 };
                 // A theme of a deck may lack a colour.
-                Some((name, value?))
-            }));
+                let Some(value) = value else { continue };
+                attributes.retain(|(other, _)| *other != name);
+                attributes.push((name, value));
+            }
         }
+        attributes.sort_unstable_by_key(|(name, _)| *name);
 
-        let inside = Around {
-            classes: &classes,
-            accent,
-            is_hidden: around.is_hidden || attributes.contains_key("display"),
-        };
-        self.write(format_args!("<{name}"));
-        for (name, value) in attributes {
-            self.write(format_args!(" {name}=\""));
+        self.text.extend(["<", name]);
+        for (name, value) in &attributes {
+            self.text.extend([" ", name, "=\""]);
             self.escape(value);
             self.text.push('"');
         }
+
+        let is_hidden = attributes.iter().any(|(name, _)| *name == "display");
+        let inside = Around {
+            classes: &classes,
+            accent,
+            is_hidden: around.is_hidden || is_hidden,
+        };
         self.add_all(element, &inside);
     }
 
@@ -235,29 +241,25 @@ impl Markup<'_> {
         if has_lines {
             self.text.push('\n');
         }
-        self.write(format_args!("</{name}>"));
-    }
-
-    fn write(&mut self, text: std::fmt::Arguments<'_>) {
-        self.text
-            .write_fmt(text)
-            .expect("writing to memory cannot fail");
+        self.text.extend(["</", name, ">"]);
     }
 
     /// Adds the value of an attribute.
     fn escape(&mut self, value: &str) {
-        for part in value.split_inclusive(['&', '<', '>', '"', '\'']) {
-            let (before, escaped) = match part.as_bytes().last() {
-                Some(b'&') => (1, "&amp;"),
-                Some(b'<') => (1, "&lt;"),
-                Some(b'>') => (1, "&gt;"),
-                Some(b'"') => (1, "&quot;"),
-                Some(b'\'') => (1, "&apos;"),
-                _ => (0, ""),
+        let mut from = 0;
+        for (at, byte) in value.bytes().enumerate() {
+            let escaped = match byte {
+                b'&' => "&amp;",
+                b'<' => "&lt;",
+                b'>' => "&gt;",
+                b'"' => "&quot;",
+                b'\'' => "&apos;",
+                _ => continue,
             };
-            self.text.push_str(&part[..part.len() - before]);
-            self.text.push_str(escaped);
+            self.text.extend([&value[from..at], escaped]);
+            from = at + 1;
         }
+        self.text.push_str(&value[from..]);
     }
 }
 
@@ -268,16 +270,27 @@ fn painted(
     classes: &[&str],
     around: &[&str],
 ) -> impl Iterator<Item = (&'static str, &'static str)> {
-    ATTRIBUTES
-        .iter()
-        .filter(move |(parent, one, _)| {
-            if parent.is_empty() {
-                classes.contains(one)
-            } else {
-                around.contains(parent) && (*one == name || classes.contains(one))
+    /// The positions of the entries for each class or name.
+    static ENTRIES: LazyLock<FxHashMap<&str, Vec<usize>>> = LazyLock::new(|| {
+        let mut entries = FxHashMap::<_, Vec<_>>::default();
+        for (nth, (_, one, _)) in ATTRIBUTES.iter().enumerate() {
+            entries.entry(*one).or_default().push(nth);
+        }
+        entries
+    });
+
+    let mut found = Vec::new();
+    for one in classes.iter().chain([&name]) {
+        for &nth in ENTRIES.get(one).map_or(&[][..], Vec::as_slice) {
+            let (parent, ..) = ATTRIBUTES[nth];
+            if around.contains(&parent) || parent.is_empty() && classes.contains(one) {
+                found.push(nth);
             }
-        })
-        .flat_map(|(.., attributes)| attributes.iter().copied())
+        }
+    }
+
+    found.sort_unstable();
+    found.into_iter().flat_map(|nth| ATTRIBUTES[nth].2).copied()
 }
 
 #[cfg(test)]
