@@ -31,17 +31,15 @@ pub fn coloured<'c>(
 
         html.push_str(&escaped(before));
         let written = escaped(written);
-        html.push_str(&match colour {
-            Colour::Keyword => format!("<b>{written}</b>"),
-            Colour::Text => format!("<i>{written}</i>"),
-            Colour::Comment => format!("<em>{written}</em>"),
+        match colour {
+            Colour::Keyword => html.extend(["<b>", &written, "</b>"]),
+            Colour::Text => html.extend(["<i>", &written, "</i>"]),
+            Colour::Comment => html.extend(["<em>", &written, "</em>"]),
             Colour::Role | Colour::Label => {
-                format!(
-                    "<span class='{}'>{written}</span>",
-                    class_of(&written).unwrap_or_default()
-                )
+                let class = class_of(&written).unwrap_or_default();
+                html.extend(["<span class='", class, "'>", &written, "</span>"]);
             }
-        });
+        }
     }
 
     html.push_str(&escaped(text[at..range.end].trim_end()));

@@ -4,7 +4,7 @@ use crate::diagnostic::{Diagnostics, Source};
 use crate::words::{self, Words};
 use include_dir::{Dir, include_dir};
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 
 /// The files of `templates/` by their path in it, with `/` between folders.
 pub type TemplateFiles = BTreeMap<String, Arc<Source>>;
@@ -16,6 +16,11 @@ static TEMPLATES: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/../templates"
 
 /// The files, by their path in `templates/`.
 pub fn sources() -> TemplateFiles {
+    static SOURCES: LazyLock<TemplateFiles> = LazyLock::new(read);
+    SOURCES.clone()
+}
+
+fn read() -> TemplateFiles {
     let mut sources = TemplateFiles::new();
     let mut folders = vec![&TEMPLATES];
 

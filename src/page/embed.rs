@@ -5,8 +5,9 @@ use serde_json::Value;
 /// The JSON of a value with every `<` escaped, so that no `</script>` in a text ends the element
 /// and no `<!--` changes how the rest of the page is parsed.
 pub fn json(value: &Value) -> String {
+    let json = serde_json::to_string(value).expect("it is JSON");
     // In JSON, `<` only occurs inside strings.
-    value.to_string().replace('<', "\\u003c")
+    json.replace('<', "\\u003c")
 }
 
 #[cfg(test)]

@@ -13,6 +13,7 @@ use crate::page::policy::{Sealed, seal};
 use crate::page::slide::{self, Pages};
 use crate::scene::play::Play;
 use crate::scene::{Scene, describe, frames};
+use memchr::memmem;
 use tera::Value;
 
 /// The maximum number of beats per sheet; more would be too small to read.
@@ -107,11 +108,11 @@ impl Pages<'_> {
     /// script runs, and so with its style.
     pub(super) fn styled_sheet(&self, nth: usize, scene: &Scene) -> Sheet<'_> {
         let mut sheet = self.sheet(nth, Some(scene));
-        sheet.picture = sheet.picture.map(styled);
+        sheet.picture = sheet.picture.as_deref().map(styled);
 
         if let Some(play) = &mut sheet.play {
             for frame in play.frames.iter_mut().flatten().chain(&mut play.only) {
-                frame.picture = styled(std::mem::take(&mut frame.picture));
+                frame.picture = styled(&frame.picture);
             }
         }
         sheet
@@ -163,17 +164,23 @@ const UNNEEDED: [&str; 6] = [
 ];
 
 /// A picture without these attributes.
-fn styled(mut picture: String) -> String {
-    for name in UNNEEDED {
-        let start = format!(" {name}=\"");
-        let mut parts = picture.split(&start);
-        let first = parts.next().unwrap_or_default().to_string();
-        picture = parts.fold(first, |all, part| {
-            let (_, rest) = part.split_once('"').unwrap_or_default();
-            all + rest
-        });
+fn styled(picture: &str) -> String {
+    let mut styled = String::with_capacity(picture.len());
+    let mut from = 0;
+
+    for at in memmem::find_iter(picture.as_bytes(), "=\"") {
+        // This may also be the end of a value that has been left out.
+        let before = picture.get(from..at).unwrap_or_default();
+        if let Some((kept, name)) = before.rsplit_once(' ')
+            && UNNEEDED.contains(&name)
+            && let Some(length) = picture[at + 2..].find('"')
+        {
+            styled.push_str(kept);
+            from = at + 2 + length + 1;
+        }
     }
-    picture
+
+    styled + &picture[from..]
 }
 
 /// A scene on paper.

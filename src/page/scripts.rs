@@ -9,7 +9,8 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::page::built_in::{self, TemplateFiles};
 use crate::page::embed;
 use crate::words::Words;
-use std::collections::{BTreeMap, HashSet};
+use rustc_hash::FxHashSet;
+use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use tera::Value;
 
@@ -79,11 +80,15 @@ impl Scripts {
 
 /// A script preceded by the words that it mentions.
 fn with_words(script: &str, words: &Words) -> String {
-    let is_part = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
-    let mentioned: HashSet<&str> = script.split(|letter| !is_part(letter)).collect();
-
     let mut words = words.all();
-    words.retain(|name, _| mentioned.contains(name.as_str()));
+
+    // Most names in a script are shorter than any word.
+    let shortest = words.keys().map(String::len).min().unwrap_or(0);
+    let is_part = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
+    let names = script.as_bytes().split(|byte| !is_part(byte));
+    let mentioned: FxHashSet<&[u8]> = names.filter(|name| name.len() >= shortest).collect();
+
+    words.retain(|name, _| mentioned.contains(name.as_bytes()));
     format!("globalThis.words={};{script}", embed::json(&words.into()))
 }
 

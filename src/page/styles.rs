@@ -5,7 +5,7 @@ use crate::diagnostic::Source;
 use crate::page::built_in::{self, TemplateFiles};
 use crate::page::{former, older};
 use std::collections::BTreeMap;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 /// The styles that every page uses. `theme` stands for the colours of the deck.
 const EVERYWHERE: [&str; 5] = ["theme", "page", "roles", "panels", "print"];
@@ -40,11 +40,11 @@ impl Styles {
             return "";
         };
         style.get_or_init(|| {
-            let mut text = shortened(&file.text);
             if built_in::is_ours(file) {
-                text = without_spaces(&text);
+                ours(file)
+            } else {
+                older::with_fallbacks(&shortened(&file.text))
             }
-            older::with_fallbacks(&text)
         })
     }
 
@@ -60,6 +60,19 @@ impl Styles {
         let all = EVERYWHERE.iter().chain(names);
         all.map(|name| self.get(name)).collect()
     }
+}
+
+/// One of our own styles, ready to be put into a page. It is the same for every deck of a site, and
+/// after every change to a watched one.
+fn ours(file: &Source) -> String {
+    static KNOWN: Mutex<BTreeMap<String, String>> = Mutex::new(BTreeMap::new());
+
+    let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+    let prepared = || older::with_fallbacks(&without_spaces(&shortened(&file.text)));
+    known
+        .entry(file.path.clone())
+        .or_insert_with(prepared)
+        .clone()
 }
 
 /// Shortens a style for use in pages: removes indentation and comments at the start of a line.

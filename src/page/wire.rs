@@ -35,7 +35,7 @@ pub fn scene(play: &Play) -> Value {
         .map(|variant| turned_to(variant, &fields));
     let switches: Vec<Value> = switches(play).into_iter().chain(turned).collect();
 
-    fields.insert("switches".to_string(), json!(switches));
+    fields.insert("switches".to_string(), switches.into());
     fields.retain(|_, value| !value.is_null() && *value != json!([]));
     Value::Object(fields)
 }
@@ -80,7 +80,6 @@ fn fields(play: &Play) -> Map<String, Value> {
     let judged_by = verdict::judged_by(play);
 
     let scene = json!({
-        "program": without_claims(program),
         "cast": cast.collect::<Vec<_>>(),
         "drive": match play.drive {
             Drive::Step => "step",
@@ -93,7 +92,6 @@ fn fields(play: &Play) -> Map<String, Value> {
         "seeds": seeds.collect::<Vec<_>>(),
         "dead": play.dead,
         "start": clicks(&play.start),
-        "told": (!play.story.beats.is_empty()).then(|| story(play)),
         "found": play.find.is_some().then_some(true),
         "judges": judges.collect::<Vec<_>>(),
         "claims": claims(play, &judged_by.claims),
@@ -122,9 +120,13 @@ fn fields(play: &Play) -> Map<String, Value> {
         },
     });
 
-    let Value::Object(fields) = scene else {
+    let Value::Object(mut fields) = scene else {
         unreachable!("it is an object");
     };
+    // Inside `json!`, the largest fields would be copied.
+    let told = (!play.story.beats.is_empty()).then(|| story(play));
+    fields.insert("told".to_string(), told.into());
+    fields.insert("program".to_string(), without_claims(program));
     fields
 }
 
@@ -280,7 +282,7 @@ fn switches(play: &Play) -> Vec<Value> {
     let out = play.switches.iter().map(|variant| {
         let mut all = switch(variant);
         all.extend(variant.findings.dare.as_ref().map(dare));
-        json!(all)
+        Value::from(all)
     });
 
     let back = play.returnable.iter().map(|label| json!([label, ""]));
@@ -295,7 +297,7 @@ fn switch(variant: &Play) -> Vec<Value> {
         json!(label),
         json!(findings.broken),
         json!(findings.is_of_states),
-        json!(story),
+        story.into(),
     ]
 }
 
@@ -312,14 +314,14 @@ fn story(play: &Play) -> Value {
     });
 
     let mut all = vec![
-        json!(clicks(&times.clicks)),
-        json!(latencies.collect::<Vec<_>>()),
-        json!(beats.collect::<Vec<_>>()),
+        clicks(&times.clicks).into(),
+        latencies.collect(),
+        beats.collect(),
         json!(play.story.is_said()),
     ];
     let verdict = play.story.endless.as_ref();
     all.extend(verdict.map(|verdict| endless(play, verdict)));
-    json!(all)
+    all.into()
 }
 
 /// What a beat waits for, unless it ends by itself.
