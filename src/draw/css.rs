@@ -90,6 +90,10 @@ pub fn split<'a>(text: &'a str, separator: &Token<'_>) -> Vec<&'a str> {
 
 /// A value in which `change` has replaced each call of `function`, given its arguments.
 pub fn replaced(value: &str, function: &str, change: fn(&[String]) -> String) -> String {
+    if !value.to_ascii_lowercase().contains(function) {
+        return value.to_string();
+    }
+
     let mut parser = Parser::new(value);
     let mut text = String::new();
 

@@ -17,9 +17,10 @@ type Feature = (&'static str, fn(&str, &str) -> Option<String>);
 const FEATURES: [Feature; 6] = [
     // Chrome 123, Firefox 120, Safari 17.5. See `scheme`.
     ("color:light-dark(red,red)", |name, value| {
-        let [light, dark] = theme::modes(value);
-        let is_two = value.contains("light-dark(");
-        is_two.then(|| format!("{name}:var(--if-light,{light}) var(--if-dark,{dark})"))
+        let [light, dark] = value.contains("light-dark(").then(|| theme::modes(value))?;
+        Some(format!(
+            "{name}:var(--if-light,{light}) var(--if-dark,{dark})"
+        ))
     }),
     // Chrome 111, Firefox 113, Safari 16.2.
     ("color:color-mix(in srgb,red,red)", |name, value| {
@@ -28,13 +29,13 @@ const FEATURES: [Feature; 6] = [
     }),
     // Chrome 108, Firefox 101, Safari 15.4.
     ("height:1dvh", |name, value| {
-        let plain = value.replace("dvh", "vh");
-        (plain != value).then(|| format!("{name}:{plain}"))
+        let is_dynamic = value.contains("dvh");
+        is_dynamic.then(|| format!("{name}:{}", value.replace("dvh", "vh")))
     }),
     // Chrome 77, Firefox 128, Safari 17.4.
     ("content:\"\"/\"\"", |name, value| {
-        let parts = css::split(value, &Token::Delim('/'));
-        (name == "content" && parts.len() > 1).then(|| format!("content:{}", parts[0]))
+        let parts = (name == "content").then(|| css::split(value, &Token::Delim('/')))?;
+        (parts.len() > 1).then(|| format!("content:{}", parts[0]))
     }),
     // Chrome 104, Firefox 72, Safari 14.1.
     ("translate:none", |name, value| {
@@ -98,6 +99,10 @@ pub fn with_fallbacks(style: &str) -> String {
 /// A list of selectors as several lists, so that one that a browser lacks stands alone.
 fn separated(selectors: &str) -> Vec<String> {
     let is_newer = |selector: &&str| SELECTORS.iter().any(|newer| selector.contains(newer));
+    if !is_newer(&selectors) {
+        return vec![selectors.to_string()];
+    }
+
     let all = css::split(selectors, &Token::Comma);
     let (newer, known): (Vec<&str>, Vec<&str>) = all.into_iter().partition(is_newer);
 

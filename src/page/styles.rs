@@ -105,7 +105,9 @@ fn without_spaces(style: &str) -> String {
     let mut parts: Vec<String> = style.split('"').map(String::from).collect();
     for part in parts.iter_mut().step_by(2) {
         for (long, short) in SPACES {
-            *part = part.replace(long, short);
+            if part.contains(long) {
+                *part = part.replace(long, short);
+            }
         }
     }
     parts.join("\"")
