@@ -267,6 +267,44 @@ fn mistakes_leave_the_last_good_deck_and_go_away() {
     assert!(first_event(&watched).contains("\"mistakes\":\"\""));
 }
 
+#[cfg(unix)]
+#[test]
+fn an_open_slide_does_not_wait_for_the_whole_build() {
+    let watched = Watched::start(deck(), &[]);
+    assert!(watched.page("/1.html").contains("<p>D</p>"));
+
+    // While this lock is held, no build can end.
+    let dist = watched.folder.path().join("dist");
+    let lock = fs::File::open(&dist).expect("it is there");
+    lock.lock().expect("it is free");
+    watched.save("slides.tsv", &slides("Saved."));
+    watched.until("the slide", |it| it.page("/1.html").contains("Saved."));
+    assert!(!watched.page("/overview.html").contains("Saved."));
+
+    let early = watched.page("/1.html");
+    drop(lock);
+    watched.until("the rest", |it| {
+        it.page("/overview.html").contains("Saved.")
+    });
+    assert!(watched.page("/1.html") == early, "it would be loaded again");
+    assert!(fs::read_to_string(dist.join("1.html")).is_ok_and(|it| it.contains("Saved.")));
+}
+
+#[test]
+fn a_mistake_that_only_the_whole_build_finds_leaves_the_last_good_deck() {
+    let watched = Watched::start(deck(), &[]);
+    assert!(watched.page("/1.html").contains("<p>D</p>"));
+
+    let dist = watched.folder.path().join("dist");
+    fs::write(dist.join("2.html"), "Somebody else's").expect("it can be written");
+    let more = slides("Saved.") + "2\tE\tF\t1\t1\t1\t0\n";
+    watched.save("slides.tsv", &more);
+    watched.until("a message", |it| {
+        first_event(it).contains("was not written by Synod")
+    });
+    assert!(watched.page("/1.html").contains("<p>D</p>"));
+}
+
 #[test]
 fn a_warning_is_shown_when_it_is_new_and_not_with_every_save() {
     let table = |caption: &str, on: u8| {

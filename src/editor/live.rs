@@ -9,6 +9,7 @@ use anstream::adapter::strip_str;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
+use std::sync::Arc;
 
 /// The script that is added to every page.
 const LIVE: &str = include_str!("live.js");
@@ -28,14 +29,21 @@ const EMPTY: &str = "<!doctype html><html lang=\"en\"><title>Synod</title><body>
 /// A deck that somebody is writing.
 #[derive(Clone, Debug, Default)]
 pub struct LiveDeck {
-    /// Its pages by name, each with a hash and its contents.
-    pages: BTreeMap<String, (String, Contents)>,
+    /// Its pages by name.
+    pages: BTreeMap<String, Arc<LivePage>>,
     /// The mistakes in the current inputs; empty if there are none.
     mistakes: String,
     /// A scene that shows one of them, as `scenes.toml` would have it.
     scene: Option<String>,
     /// The warnings about these pages.
     warnings: String,
+}
+
+/// A page, with a hash by which an open one notices that it has changed.
+#[derive(Debug)]
+struct LivePage {
+    hash: String,
+    contents: Contents,
 }
 
 impl LiveDeck {
@@ -47,18 +55,43 @@ impl LiveDeck {
             .into_iter()
             .filter(|(name, _)| name.ends_with(".html"));
         LiveDeck {
-            pages: pages
-                .map(|(name, page)| {
-                    let known = self.pages.get(&name);
-                    let known = known.filter(|(_, known)| known == page).cloned();
-                    let page = known.unwrap_or_else(|| (hash(&page.bytes()), page.clone()));
-                    (name, page)
-                })
-                .collect(),
+            pages: pages.map(|(name, page)| self.served(name, page)).collect(),
             mistakes: String::new(),
             scene: None,
             warnings: strip_str(&report::render(warnings)).to_string(),
         }
+    }
+
+    /// This deck with some pages of the next one. `None` if they are the same, or if this deck has
+    /// mistakes: only a whole build can say that they are gone.
+    pub fn with(&self, pages: &BTreeMap<String, Contents>) -> Option<LiveDeck> {
+        let is_new = |(name, page)| self.known(name, page).is_none();
+        if !self.mistakes.is_empty() || !pages.iter().any(is_new) {
+            return None;
+        }
+
+        let mut deck = self.clone();
+        let pages = pages.iter();
+        deck.pages
+            .extend(pages.map(|(name, page)| self.served(name.clone(), page)));
+        Some(deck)
+    }
+
+    /// The page that this deck has with this name, if it has these contents.
+    fn known(&self, name: &String, contents: &Contents) -> Option<&Arc<LivePage>> {
+        let known = self.pages.get(name);
+        known.filter(|known| known.contents == *contents)
+    }
+
+    /// A page with its hash, and its name.
+    fn served(&self, name: String, contents: &Contents) -> (String, Arc<LivePage>) {
+        let page = self.known(&name, contents).cloned().unwrap_or_else(|| {
+            Arc::new(LivePage {
+                hash: hash(&contents.bytes()),
+                contents: contents.clone(),
+            })
+        });
+        (name, page)
     }
 
     /// The same pages, with messages about why there are no newer ones, and a scene that shows one
@@ -77,7 +110,7 @@ impl LiveDeck {
         let pages: BTreeMap<&String, &String> = self
             .pages
             .iter()
-            .map(|(name, (hash, _))| (name, hash))
+            .map(|(name, page)| (name, &page.hash))
             .collect();
         let news = json!({
             "pages": pages,
@@ -90,13 +123,13 @@ impl LiveDeck {
 
     /// The page at this path and with this query. If there is a token, the page can be edited.
     pub fn page(&self, path: &str, query: Option<&str>, token: &str) -> Option<String> {
-        let name = if path.is_empty() { "index.html" } else { path };
-        let Some((hash, page)) = self.pages.get(name) else {
+        let name = name(path);
+        let Some(LivePage { hash, contents }) = self.pages.get(name).map(Arc::as_ref) else {
             let waits = self.pages.is_empty() && name == "index.html";
             return waits.then(|| with_live(name, "", "", EMPTY));
         };
 
-        let page = page.text();
+        let page = contents.text();
         let records = query == Some(RECORDS);
         let untold = records.then(|| wire::untold(&page)).flatten();
         let page = untold.as_deref().unwrap_or(&page);
@@ -109,6 +142,18 @@ impl LiveDeck {
             page,
         ))
     }
+}
+
+/// The name of the page at a path.
+fn name(path: &str) -> &str {
+    if path.is_empty() { "index.html" } else { path }
+}
+
+/// The same, unless that page is about all slides.
+pub fn slide(path: &str) -> Option<&str> {
+    let file = path.rsplit('/').next().unwrap_or_default();
+    let is_about_all = SHOWN.contains(&file) || file == "overview.html";
+    (!is_about_all).then(|| name(path))
 }
 
 /// A short text that is different for other contents.

@@ -1,7 +1,7 @@
 //! Turns the files of a deck into words, scenes and search results, and into templates: the
 //! built-in ones and the deck's own.
 
-use crate::deck::caption::{self, Caption, Captions, Images};
+use crate::deck::caption::{self, Caption, CaptionRoles, Captions, Images};
 use crate::deck::pictures::SceneNames;
 use crate::deck::sanitizer::Sanitizer;
 use crate::deck::settings::{self, RoleSettings, Settings};
@@ -89,15 +89,9 @@ pub fn read(
     let looks = Looks::of(&roles(&scenes, &protocols), is_complete, given, diagnostics)
         .in_theme(theme_text(settings.as_ref(), files));
 
-    let captions = Captions {
-        page: &|_| None,
-        keeps_lines: false,
-        roles: &looks.in_captions(is_complete),
-        language: &language,
-        files: &content.files,
-        sanitizer: &Sanitizer::new(),
-        translation,
-    };
+    let roles = looks.in_captions(is_complete);
+    let sanitizer = Sanitizer::new();
+    let captions = captions(content, &roles, &language, &sanitizer, translation);
     let deck = slides.and_then(|slides| {
         let slides = NamedSlides {
             table: &slides,
@@ -125,6 +119,47 @@ pub fn read(
         verdicts: verified.verdicts,
         unsearched: verified.unsearched,
         kept,
+    }
+}
+
+/// Reads only the slides of a deck. The rest has no mistakes, and is as it was `before`.
+pub(super) fn read_slides(
+    inputs: &Inputs,
+    translation: Option<&Translation>,
+    files: &built_in::TemplateFiles,
+    before: &Content,
+    diagnostics: &mut Diagnostics,
+) -> Option<Deck> {
+    let content = &inputs.content;
+    let settings = settings(content, files, translation, diagnostics)?;
+    let language = settings.language.clone();
+    let slides = NamedSlides {
+        table: &table(content, "slides", &language, diagnostics)?,
+        scenes: &before.scenes,
+        is_complete: true,
+    };
+
+    let (roles, sanitizer) = (before.looks.in_captions(true), Sanitizer::new());
+    let captions = captions(content, &roles, &language, &sanitizer, translation);
+    read_deck(Some(settings), &slides, files, &captions, diagnostics)
+}
+
+/// How the texts of a deck are read.
+fn captions<'a>(
+    content: &'a Folder,
+    roles: &'a CaptionRoles,
+    language: &'a str,
+    sanitizer: &'a Sanitizer,
+    translation: Option<&'a Translation>,
+) -> Captions<'a> {
+    Captions {
+        page: &|_| None,
+        keeps_lines: false,
+        roles,
+        language,
+        files: &content.files,
+        sanitizer,
+        translation,
     }
 }
 
@@ -203,7 +238,7 @@ fn search(
 }
 
 /// The settings of a deck, in the language of `translation` if there is one.
-fn settings(
+pub(super) fn settings(
     content: &Folder,
     files: &built_in::TemplateFiles,
     translation: Option<&Translation>,

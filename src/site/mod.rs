@@ -1,5 +1,6 @@
 //! Turns the files of a deck into the files of a site: all of them, or none if there is a mistake.
 
+pub mod ahead;
 pub mod content;
 mod lint;
 mod seen;

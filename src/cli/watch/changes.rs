@@ -14,7 +14,7 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::time::{Duration, Instant};
 
 /// How long there must be no changes before we assume that writing is complete.
-const QUIET: Duration = Duration::from_millis(25);
+const QUIET: Duration = Duration::from_millis(10);
 /// How long changes may continue before we read the files anyway.
 const BURST_MAX: Duration = Duration::from_millis(250);
 /// How often to look if the system reports changes, because it may have missed one.

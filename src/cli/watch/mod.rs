@@ -1,5 +1,8 @@
 //! Rebuilds a deck whenever its files change, serves it, and keeps the output folder up to date.
 //! There is one build at a time, and changes during a build lead to one more build.
+//!
+//! The slides that are open are made and served first. So an author does not wait for all the other
+//! pages.
 
 mod changes;
 mod edit;
@@ -16,10 +19,13 @@ use crate::cli::{Failure, disk, draw, files, open_page, output, previews, say, w
 use crate::diagnostic::shown::shown;
 use crate::diagnostic::{Diagnostic, Diagnostics, counted, report};
 use crate::editor::edits::Edits;
+use crate::editor::live::LiveDeck;
 use crate::editor::starter::Lesson;
+use crate::site::ahead::Ahead;
 use crate::site::{Extras, Folder, Inputs, Site};
 use serde_json::json;
 use std::path::PathBuf;
+use std::sync::Arc;
 use std::sync::mpsc::Sender;
 use std::time::{Duration, Instant};
 
@@ -27,6 +33,10 @@ use std::time::{Duration, Instant};
 const UNFINISHED_MAX: Duration = Duration::from_millis(400);
 /// How often to look at such a file.
 const UNFINISHED: Duration = Duration::from_millis(20);
+
+/// How long a browser can load an open slide before the whole build begins. With few cores, both
+/// would slow each other down.
+const HEAD_START: Duration = Duration::from_millis(60);
 
 /// The first port to try, unless somebody asks for another one.
 pub const PORT: u16 = 4680;
@@ -72,8 +82,10 @@ pub fn watch(
         server,
         wake,
         seen: None,
+        ahead: Ahead::default(),
         rebuilding: Rebuilding::default(),
         unwritten: None,
+        good: Arc::default(),
         warnings: Vec::new(),
         edits: Edits::new(lessons),
     };
@@ -110,10 +122,13 @@ struct Watch<'a> {
     wake: Sender<Wake>,
     /// The result of the last read: the inputs, or a system error.
     seen: Option<Result<Inputs, String>>,
+    ahead: Ahead,
     rebuilding: Rebuilding,
     /// If the last build could not be written, the reason and the time of the attempt.
     unwritten: Option<(String, Instant)>,
-    /// The warnings about the last deck without mistakes.
+    /// The last deck without mistakes …
+    good: Arc<LiveDeck>,
+    /// … and the warnings about it.
     warnings: Vec<Warning>,
     /// What has been changed on pages.
     edits: Edits<'a>,
@@ -152,7 +167,20 @@ impl Watch<'_> {
         }
 
         self.unwritten = None;
+        self.show_open();
         self.build();
+    }
+
+    /// Serves the slides that are open, as they are in what was read last.
+    fn show_open(&mut self) {
+        let Some(Ok(inputs)) = &self.seen else { return };
+        let inputs = self.rebuilding.without_waiting(inputs.clone());
+        let slides = self.ahead.slides(&inputs, &self.server.open());
+
+        if let Some(deck) = self.server.deck().with(&slides) {
+            self.server.publish(deck);
+            std::thread::sleep(HEAD_START);
+        }
     }
 
     /// Answers a question of a page where the deck is edited, and shows what has changed.
@@ -262,12 +290,17 @@ impl Watch<'_> {
         draw(&report::render(&new));
     }
 
-    /// Writes the site to disk before serving it, so that a page exists on disk by the time it is
-    /// announced.
-    fn write(&self, site: &Site, warnings: &Diagnostics, started: Instant) -> Result<(), Failure> {
+    /// Writes the site to disk, and then serves it.
+    fn write(
+        &mut self,
+        site: &Site,
+        warnings: &Diagnostics,
+        started: Instant,
+    ) -> Result<(), Failure> {
         let options = self.options;
         let changes = write(options, site)?;
-        self.server.publish(self.server.deck().next(site, warnings));
+        self.good = Arc::new(self.server.deck().next(site, warnings));
+        self.server.publish(self.good.clone());
 
         let written = counted(changes.written.len(), "file");
         let removed = changes.removed.len();
@@ -281,8 +314,7 @@ impl Watch<'_> {
     /// One of them may have a scene that shows it.
     fn fail(&self, messages: &str, scene: Option<String>) {
         draw(messages);
-        self.server
-            .publish(self.server.deck().mistaken(messages, scene));
+        self.server.publish(self.good.mistaken(messages, scene));
     }
 }
 

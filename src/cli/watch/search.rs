@@ -124,23 +124,13 @@ impl Rebuilding {
     /// Builds a deck without waiting for searches. If any are left, a complete build begins in the
     /// background, and `on_end` gets it for [`Rebuilding::end`]. After that, the same call returns
     /// it.
-    pub fn build(
-        &mut self,
-        mut inputs: Inputs,
-        on_end: impl FnOnce(Built) + Send + 'static,
-    ) -> Built {
+    pub fn build(&mut self, inputs: Inputs, on_end: impl FnOnce(Built) + Send + 'static) -> Built {
         let finished = self.finished.take();
         if let Some(finished) = finished.filter(|it| is_same(&it.inputs, &inputs)) {
             return finished;
         }
 
-        inputs.searches = Searches::Later;
-        if !self.results.facts.is_empty() {
-            let mut known = ResultCache::read(&inputs.checks);
-            known.facts.extend(self.results.facts.clone());
-            inputs.checks = known.write();
-        }
-        let built = Built::of(inputs, &AtomicBool::new(false));
+        let built = Built::of(self.without_waiting(inputs), &AtomicBool::new(false));
 
         // Other captions need no other searches, so those that are running may go on.
         let is_running = self
@@ -153,6 +143,17 @@ impl Rebuilding {
             self.background = Some(BackgroundBuild::begin(&built.inputs, on_end));
         }
         built
+    }
+
+    /// A deck with the results of all searches so far, whose other searches are left for later.
+    pub fn without_waiting(&self, mut inputs: Inputs) -> Inputs {
+        inputs.searches = Searches::Later;
+        if !self.results.facts.is_empty() {
+            let mut known = ResultCache::read(&inputs.checks);
+            known.facts.extend(self.results.facts.clone());
+            inputs.checks = known.write();
+        }
+        inputs
     }
 
     /// Takes a complete build from the background.

@@ -3,7 +3,7 @@
 use crate::cli::Failure;
 use crate::cli::watch::changes::Wake;
 use crate::cli::watch::edit::Question;
-use crate::editor::live::{LiveDeck, SCRIPTS};
+use crate::editor::live::{self, LiveDeck, SCRIPTS};
 use axum::Router;
 use axum::body::to_bytes;
 use axum::extract::{Request, State};
@@ -15,14 +15,16 @@ use axum::routing::{get, post};
 use std::convert::Infallible;
 use std::fmt::Display;
 use std::net::{Ipv4Addr, TcpListener};
-use std::sync::Arc;
 use std::sync::mpsc::Sender;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::sync::{oneshot, watch};
 use tokio_stream::StreamExt;
 use tokio_stream::wrappers::WatchStream;
 
 /// The number of ports to try after the first one.
 const PORTS: u16 = 50;
+/// The number of slides that count as open: a presenter sees two.
+const OPEN_MAX: usize = 2;
 /// The header with the token of a page.
 const TOKEN: &str = "x-synod-token";
 /// The maximum size of a question, in bytes.
@@ -41,9 +43,31 @@ up to date, and any web server can show that. For example, run this beside `syno
 and open port 8000 instead of this one. Reload the page to see what has changed.
 ";
 
+/// The paths of the slides that have been served last, the latest first. They are probably open.
+#[derive(Clone, Default)]
+struct OpenSlides(Arc<Mutex<Vec<String>>>);
+
+impl OpenSlides {
+    fn all(&self) -> MutexGuard<'_, Vec<String>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn add(&self, path: &str) {
+        let Some(name) = live::slide(path) else {
+            return;
+        };
+
+        let mut all = self.all();
+        all.retain(|other| other != name);
+        all.insert(0, name.to_string());
+        all.truncate(OPEN_MAX);
+    }
+}
+
 /// A running server.
 pub struct Server {
     deck: watch::Sender<Arc<LiveDeck>>,
+    open: OpenSlides,
     /// The port that it listens on.
     pub port: u16,
 }
@@ -53,20 +77,27 @@ impl Server {
     /// [`Wake::Stop`].
     pub fn start(port: u16, wake: Sender<Wake>) -> Result<Server, Failure> {
         let (deck, seen) = watch::channel(Arc::new(LiveDeck::default()));
+        let open = OpenSlides::default();
         let served = Served {
             seen,
+            open: open.clone(),
             token: token()?,
             wake: wake.clone(),
         };
         let port = listen(port, router(served), move || {
             let _ = wake.send(Wake::Stop);
         })?;
-        Ok(Server { deck, port })
+        Ok(Server { deck, open, port })
     }
 
     /// Replaces the served deck and notifies open pages.
-    pub fn publish(&self, deck: LiveDeck) {
-        self.deck.send_replace(Arc::new(deck));
+    pub fn publish(&self, deck: impl Into<Arc<LiveDeck>>) {
+        self.deck.send_replace(deck.into());
+    }
+
+    /// The paths of the slides that somebody is probably looking at.
+    pub fn open(&self) -> Vec<String> {
+        self.open.all().clone()
     }
 
     /// The deck that is served.
@@ -119,6 +150,7 @@ fn failed(what: &dyn Display) -> Failure {
 #[derive(Clone)]
 struct Served {
     seen: watch::Receiver<Arc<LiveDeck>>,
+    open: OpenSlides,
     /// Whoever knows it has read a page, which no other website can do.
     token: String,
     wake: Sender<Wake>,
@@ -220,7 +252,10 @@ async fn page(State(served): State<Served>, request: Request) -> Response {
 
     let deck = served.seen.borrow().clone();
     match deck.page(path, request.uri().query(), token) {
-        Some(page) => found("text/html; charset=utf-8", page),
+        Some(page) => {
+            served.open.add(path);
+            found("text/html; charset=utf-8", page)
+        }
         None => (StatusCode::NOT_FOUND, "there is no such page\n").into_response(),
     }
 }

@@ -1,0 +1,58 @@
+//! The slides that a watch makes ahead of the whole build are those that this build makes.
+//! Otherwise they would be loaded twice, and show something wrong in between.
+
+use crate::deck::built;
+use crate::page::shipped;
+use synod::site::Inputs;
+use synod::site::ahead::Ahead;
+
+/// Replaces a text in a file of a deck.
+fn change(deck: &mut Inputs, file: &str, old: &str, new: &str) {
+    let bytes = deck.content.files.get_mut(file).expect("it is there");
+    let text = String::from_utf8_lossy(bytes);
+    assert!(text.contains(old), "{file} has no `{old}`");
+    *bytes = text.replace(old, new).into();
+}
+
+#[test]
+fn slides_ahead_are_the_same_whatever_has_changed() {
+    let mut deck = shipped();
+    let translation = "text\ttranslation\nclient\tKunde\n".into();
+    let files = &mut deck.content.files;
+    files.insert("translations/de.tsv".to_string(), translation);
+
+    let mut ahead = Ahead::default();
+    for (page, file, old, new) in [
+        ("22.html", "deck.toml", "title = \"", "title = \"New: "),
+        ("22.html", "slides.tsv", " the ", " THE "),
+        ("22.html", "scenes.toml", "say = \"", "say = \"So: "),
+        ("index.html", "slides.tsv", " THE ", " the "),
+        ("de/22.html", "slides.tsv", " the ", " THE "),
+        ("de/22.html", "slides.tsv", " THE ", " the "),
+        ("de/22.html", "translations/de.tsv", "Kunde", "Kundin"),
+    ] {
+        change(&mut deck, file, old, new);
+        let slides = ahead.slides(&deck, &[page.into(), "overview.html".into()]);
+
+        assert_eq!(slides.len(), 1, "{page} after {new}");
+        let site = built(&deck);
+        assert!(
+            slides[page] == *site.all_files()[page],
+            "{page} after {new}"
+        );
+    }
+}
+
+#[test]
+fn no_slide_is_ahead_of_a_mistake() {
+    let (mut deck, mut ahead) = (shipped(), Ahead::default());
+    let open = ["1.html".to_string()];
+    for (old, new, n_slides) in [
+        ("\n9\t", "\n9\t", 1),
+        ("\n9\t", "\nx\t", 0),
+        ("\nx\t", "\n9\t", 1),
+    ] {
+        change(&mut deck, "slides.tsv", old, new);
+        assert_eq!(ahead.slides(&deck, &open).len(), n_slides, "{new}");
+    }
+}
