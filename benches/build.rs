@@ -37,7 +37,7 @@ fn main() {
         "processor time", "synod", "ratio"
     );
 
-    for (slides, turns) in [(24, 15), (1_000, 7), (10_000, 3)] {
+    for (slides, turns) in [(24, 21), (1_000, 9), (10_000, 5)] {
         let content = folder.path().join(format!("deck-{slides}"));
         write_deck(&content, slides);
         let other = before.as_ref().map_or_else(
@@ -60,7 +60,7 @@ fn main() {
         "all lessons as a site",
         &lessons(&synod),
         before.as_ref().map(lessons).as_ref(),
-        3,
+        5,
     );
 }
 
@@ -90,7 +90,7 @@ fn site(synod: &Path, root: &Path) -> Build {
 
 /// Writes the same texts for hugo. `None` if there is no hugo.
 fn hugo(site: &Path, slides: u32) -> Option<Build> {
-    Command::new("hugo").arg("version").output().ok()?;
+    let hugo = hugo_program()?;
     let pages = site.join("content/slides");
     fs::create_dir_all(&pages).expect("it is new");
     fs::create_dir_all(site.join("layouts")).expect("it is new");
@@ -107,10 +107,23 @@ fn hugo(site: &Path, slides: u32) -> Option<Build> {
     }
     let site = site.display().to_string();
     Some(
-        ["hugo", "--quiet", "--source", &site, "--destination"]
+        [&hugo, "--quiet", "--source", &site, "--destination"]
             .map(String::from)
             .into(),
     )
+}
+
+/// The program itself. What pip installs is a script that says where that is, and starts it. The
+/// time for Python must not count as hugo's.
+fn hugo_program() -> Option<String> {
+    let output = Command::new("hugo").arg("version").output().ok()?;
+    let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    let said = anstream::adapter::strip_str(&said).to_string();
+
+    let path = said
+        .lines()
+        .find_map(|line| line.split_once("-distributions at "));
+    Some(path.map_or("hugo", |(_, path)| path).to_string())
 }
 
 /// Runs both builds in turns, and prints a line of the table.
@@ -126,7 +139,7 @@ fn compare(name: &str, build: &Build, other: Option<&Build>, turns: usize) {
         }
     }
     let cell = |median: Option<f64>, unit: &str| {
-        median.map_or(String::new(), |median| format!("{median:.2}{unit}"))
+        median.map_or(String::new(), |median| format!("{median:.3}{unit}"))
     };
     let time = cell(median(times), " s");
     let (other, ratio) = (cell(median(others), " s"), cell(median(ratios), ""));
@@ -142,8 +155,9 @@ fn median(mut all: Vec<f64>) -> Option<f64> {
 /// `None` if it fails.
 fn processor_time(build: &Build) -> Option<f64> {
     let out = TempDir::new().expect("a folder can be made");
-    // The shell's `times` reports the processor time of its child processes.
-    let mut shell = Command::new("sh");
+    // `times` reports the processor time of child processes. Other shells only count hundredths.
+    let mut shell = Command::new("bash");
+    shell.env("LC_ALL", "C");
     shell.args(["-c", "\"$0\" \"$@\" && times"]).args(build);
     // Elsewhere than in the project, whose templates an older binary might not know.
     let output = shell
@@ -155,7 +169,7 @@ fn processor_time(build: &Build) -> Option<f64> {
         return None;
     }
 
-    // The last line is for the child processes: `0m1.230000s 0m0.450000s`.
+    // The last line is for the child processes: `0m1.230s 0m0.450s`.
     let text = String::from_utf8_lossy(&output.stdout);
     let times = text.lines().last().expect("`times` prints two lines");
     let seconds = |time: &str| {

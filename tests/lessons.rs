@@ -1,7 +1,7 @@
 //! Tests every deck in `lessons/`.
 
 use crate::command::{deck, said, synod};
-use crate::page::{deck_in, walk};
+use crate::page::{deck_in, no_page_is_heavy, walk};
 use crate::protocols::read;
 use std::collections::BTreeMap;
 use std::fs;
@@ -82,6 +82,7 @@ fn every_lesson_is_kept_and_nothing_is_odd() {
             site.card.picture.is_some() && !site.card.description.is_empty(),
             "{name}"
         );
+        no_page_is_heavy(&name, &site);
     }
 }
 

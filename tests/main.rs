@@ -4,6 +4,7 @@
 //!
 //! `UPDATE_EXPECT=1 cargo test` rewrites the golden files. Review the diff before you commit it.
 
+mod ahead;
 mod beginnings;
 mod called;
 mod choices;
@@ -25,6 +26,8 @@ mod files;
 mod foretold;
 mod guesses;
 mod house;
+#[cfg(target_os = "linux")]
+mod instructions;
 mod kept;
 mod lessons;
 mod lies;

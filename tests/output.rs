@@ -225,6 +225,51 @@ fn a_second_build_waits_and_says_so() {
     }
 }
 
+#[cfg(unix)]
+#[test]
+fn a_new_output_folder_is_like_any_other_and_nothing_is_left_beside_it() {
+    let folder = deck();
+    assert!(synod(folder.path(), &[]).status.success());
+    assert_eq!(names(folder.path()), ["content", "dist"]);
+
+    // Folders for drafts may be private.
+    let [content, dist] = ["content", "dist"].map(|name| fs::metadata(folder.path().join(name)));
+    let [content, dist] = [content, dist].map(|it| it.expect("it is there").permissions());
+    assert_eq!(content, dist);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_build_that_has_waited_for_a_folder_that_was_replaced_waits_for_the_new_one() {
+    let folder = deck();
+    let [dist, other] = ["dist", "other"].map(|name| folder.path().join(name));
+    let [old, new] = [&dist, &other].map(|path| {
+        fs::create_dir(path).expect("it is new");
+        let lock = fs::File::open(path).expect("it is there");
+        lock.lock().expect("it is free");
+        lock
+    });
+
+    let mut build = command(folder.path(), &["build"]);
+    let build = build.stdout(Stdio::null()).stderr(Stdio::piped()).spawn();
+    let mut build = build.expect("it starts");
+    let mut lines = BufReader::new(build.stderr.take().expect("it is piped")).lines();
+    let mut waits = || {
+        lines
+            .next()
+            .is_some_and(|it| it.is_ok_and(|it| it.starts_with("waiting")))
+    };
+
+    assert!(waits());
+    fs::rename(&other, &dist).expect("it is empty");
+    drop(old);
+    assert!(waits() && !dist.join("1.html").exists());
+
+    drop(new);
+    assert!(build.wait().expect("it is ours").success());
+    assert!(dist.join("1.html").exists());
+}
+
 /// Changes the title of a deck, so that each of its pages is new.
 fn rename(folder: &Path, title: &str) {
     let settings = format!("title = \"{title}\"\n");

@@ -11,7 +11,7 @@ use std::path::Path;
 use synod::diagnostic::Source;
 use synod::protocol::program::Program;
 use synod::protocol::{self, ablation};
-use synod::site::{Extras, Folder, Inputs};
+use synod::site::{Extras, Folder, Inputs, Site};
 use synod::tla;
 use synod::verify::Searches;
 
@@ -241,23 +241,19 @@ search every order of 2 processes
     assert!(page.contains("The picture shows 2 processes"), "{page}");
 }
 
-/// A slide loads in a moment, even on a phone.
 #[test]
 fn no_page_of_our_deck_is_heavy() {
-    for (name, bytes) in built(&shipped()).all_bytes() {
+    no_page_is_heavy("Paxos", &built(&shipped()));
+}
+
+/// A slide loads in a moment, even on a phone: it has less than 64 KB, compressed.
+pub fn no_page_is_heavy(deck: &str, site: &Site) {
+    let has_all_slides = |name: &str| ["print.html", "deck.html"].contains(&name);
+    for (name, bytes) in site.all_bytes().filter(|(name, _)| !has_all_slides(name)) {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
-        encoder
-            .write_all(&bytes)
-            .expect("writing to memory cannot fail");
-        let compressed = encoder
-            .finish()
-            .expect("writing to memory cannot fail")
-            .len();
-        // The printable document contains all slides.
-        assert!(
-            compressed < 1 << 16 || name == "print.html",
-            "{name}: {compressed} bytes"
-        );
+        let compressed = encoder.write_all(&bytes).and_then(|()| encoder.finish());
+        let size = compressed.expect("writing to memory cannot fail").len();
+        assert!(size < 64 << 10, "{deck}, {name}: {size} bytes");
     }
 }
 

@@ -1,15 +1,15 @@
 //! Counts what builds do. Unlike times, these numbers are the same on every machine, so no build
 //! becomes slow unnoticed.
 //!
-//! Only the thread of the test is counted, so that other tests do not matter.
+//! Only the thread of the test is counted, so that other tests do not matter. `instructions.rs`
+//! counts the rest, too.
 
 use crate::deck::{HEADER, built, inputs};
-use std::fmt::Write;
 use std::fs;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use synod::diagnostic::Diagnostics;
-use synod::site::{self, Inputs};
+use synod::site::{self, Inputs, Site};
 
 /// How many slides the two decks of texts have.
 const SLIDES_FEW: u64 = 100;
@@ -18,21 +18,22 @@ const SLIDES_MANY: u64 = 300;
 /// What is counted, and how often it happens.
 type Counts = Vec<(&'static str, u64)>;
 
-/// Each number may grow by a tenth. If yours has to grow further, run this test with
-/// `UPDATE_EXPECT=1`, and say in the commit why it is worth that.
 #[test]
 fn builds_do_no_more_than_before() {
-    let path = root().join("tests/golden/work.txt");
-    let mut now = texts();
-    now.extend(lesson());
+    no_more_than_before("work.txt", &[texts(), lesson()].concat());
+}
 
-    if std::env::var_os("UPDATE_EXPECT").is_some() {
-        let mut text = String::new();
-        for (what, count) in &now {
-            writeln!(text, "{count:>9} {what}").expect("writing to memory cannot fail");
-        }
-        fs::write(path, text).expect("it can be written");
-        return;
+/// Compares counts with those in a file of `tests/golden`, which is written if it is missing.
+///
+/// Each may grow by a tenth. If yours has to grow further, run the test with `UPDATE_EXPECT=1`, and
+/// say in the commit why it is worth that.
+pub fn no_more_than_before(file: &str, now: &[(&str, u64)]) {
+    let path = root().join("tests/golden").join(file);
+    if std::env::var_os("UPDATE_EXPECT").is_some() || !path.exists() {
+        let lines = now
+            .iter()
+            .map(|(what, count)| format!("{count:>9} {what}\n"));
+        fs::write(&path, lines.collect::<String>()).expect("it can be written");
     }
 
     let text = fs::read_to_string(path).expect("it is there");
@@ -42,20 +43,21 @@ fn builds_do_no_more_than_before() {
     let before: Vec<(&str, u64)> = before
         .map(|(count, what)| (what, count.parse().expect("it is a number")))
         .collect();
+
     assert_eq!(before.len(), now.len(), "{now:#?}");
-    for ((what, now), (expected, before)) in now.into_iter().zip(before) {
+    for (&(what, now), (expected, before)) in now.iter().zip(before) {
         assert_eq!(what, expected);
         assert!(
             now <= before + before / 10,
-            "{now} {what}, but at most a tenth more than {before} are expected"
+            "{what}: {now}, but {file} expects at most a tenth more than {before}"
         );
     }
 }
 
 /// What each further slide of a deck of texts takes. The difference between two decks leaves out
-/// what is done once, which depends on the tests that ran before.
+/// what is done once per build, and a deck before them what is done once per process.
 fn texts() -> Counts {
-    let [few, many] = [SLIDES_FEW, SLIDES_MANY].map(text_deck);
+    let [_, few, many] = [1, SLIDES_FEW, SLIDES_MANY].map(text_deck);
     let per_slide =
         |count: fn(&Work) -> u64| (count(&many) - count(&few)) / (SLIDES_MANY - SLIDES_FEW);
     vec![
@@ -68,6 +70,10 @@ fn texts() -> Counts {
             per_slide(|work| work.bytes_allocated),
         ),
         (
+            "bytes in memory per text slide",
+            per_slide(|work| work.bytes_held),
+        ),
+        (
             "bytes written per text slide",
             per_slide(|work| work.bytes_written),
         ),
@@ -78,6 +84,7 @@ fn texts() -> Counts {
 struct Work {
     allocations: u64,
     bytes_allocated: u64,
+    bytes_held: u64,
     bytes_written: u64,
 }
 
@@ -89,19 +96,13 @@ fn text_deck(n_slides: u64) -> Work {
     let table = HEADER.to_string() + &(0..n_slides).map(row).collect::<String>();
     let deck = inputs(table.as_bytes(), "");
 
-    let mut bytes_written = 0;
-    let memory = allocation_counter::measure(|| {
-        let site = built(&deck);
-        bytes_written = site
-            .files
-            .values()
-            .map(|page| page.bytes().len() as u64)
-            .sum();
-    });
+    let mut site = Site::default();
+    let memory = allocation_counter::measure(|| site = built(&deck));
     Work {
         allocations: memory.count_total,
         bytes_allocated: memory.bytes_total,
-        bytes_written,
+        bytes_held: memory.bytes_max,
+        bytes_written: site.all_bytes().map(|(_, it)| it.len() as u64).sum(),
     }
 }
 

@@ -1,0 +1,115 @@
+//! Counts the processor instructions of whole commands, on all their threads. Unlike times, these
+//! are the same in every run, however fast or busy the machine is. `tests/run` installs valgrind,
+//! which counts them.
+
+use crate::command::{said, synod};
+use crate::page::walk;
+use crate::work::no_more_than_before;
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+use tempfile::TempDir;
+
+const SETTINGS: &str = "title = \"A deck\"\n";
+
+/// The files of a deck, by their paths.
+type Files = BTreeMap<String, Vec<u8>>;
+
+#[test]
+fn builds_take_no_more_instructions_than_before() {
+    let [few, many] = [24, 224].map(|n_slides| instructions(&texts(n_slides), &["build"]));
+    let mut kept = Files::new();
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/kept/first/content");
+    walk(&folder, "", &mut kept);
+    // Its own settings ask for its own templates.
+    kept.insert("deck.toml".into(), SETTINGS.into());
+
+    let thousands = [
+        ("24 text slides", few),
+        ("each further one", (many - few) / 200),
+        (
+            "to check 100 slides of all kinds",
+            instructions(&mixed(100), &["check"]),
+        ),
+        ("a deck whose slides play", instructions(&kept, &["build"])),
+    ]
+    .map(|(what, count)| (what, count / 1_000));
+
+    // Each kind of processor has other instructions.
+    let file = format!("instructions-{}.txt", std::env::consts::ARCH);
+    no_more_than_before(&file, &thousands);
+}
+
+#[test]
+fn a_slide_takes_no_longer_in_a_larger_deck() {
+    for command in [&["check"][..], &["translate", "fr"]] {
+        let [small, medium, large] = [40, 80, 640].map(|n| instructions(&mixed(n), command));
+        let (early, late) = ((medium - small) / 40, (large - medium) / 560);
+        assert!(
+            late <= early + early / 10,
+            "{command:?} takes {early} instructions per slide in a small deck, and {late} in a \
+             large one"
+        );
+    }
+}
+
+/// A deck with this many slides of text.
+fn texts(n_slides: usize) -> Files {
+    let row = |nth| format!("Slide {nth}\tAn *acceptor* answers with its last vote.\n");
+    let rows: String = (0..n_slides).map(row).collect();
+    let files = [
+        ("deck.toml", SETTINGS.to_string()),
+        ("slides.tsv", format!("title\tsubtitle\n{rows}")),
+    ];
+    files.map(|(name, text)| (name.into(), text.into())).into()
+}
+
+/// A deck in two languages with links, formulas, texts that have to be measured, and a picture. Its
+/// slides are numbered in steps of ten.
+fn mixed(n_slides: usize) -> Files {
+    let mut table = "page\ttitle\tsubtitle\tscene\n".to_string();
+    let mut translation = "text\ttranslation\n".to_string();
+    for nth in 100..100 + n_slides {
+        let caption = match nth % 4 {
+            0 => format!("See [the last slide]({}0.html).", 99 + n_slides),
+            1 => format!("$\\sum_i x_i^{{{nth}}}$"),
+            2 => "A long text has many words. ".repeat(30),
+            _ => "- one<br>- **two**".to_string(),
+        };
+        table.push_str(&format!("{nth}0\tSlide {nth}\t{caption}\t\n"));
+        translation.push_str(&format!("Slide {nth}\tFolie {nth}\n"));
+    }
+    table.push_str("\tA picture\t\tlock\n");
+
+    let scenes = "[scene.lock]\ncast = { client = 2, server = 1 }\n";
+    let mut files = texts(0);
+    files.insert("slides.tsv".into(), table.into());
+    files.insert("scenes.toml".into(), scenes.into());
+    files.insert("translations/de.tsv".into(), translation.into());
+    files
+}
+
+/// The number of instructions that a command takes for a deck whose searches are done.
+fn instructions(files: &Files, arguments: &[&str]) -> u64 {
+    let folder = TempDir::new().expect("a folder for a test can be made");
+    for (name, bytes) in files {
+        let path = folder.path().join("content").join(name);
+        fs::create_dir_all(path.parent().expect("it has one")).expect("it can be made");
+        fs::write(path, bytes).expect("it can be written");
+    }
+    assert!(synod(folder.path(), &["verify"]).status.success());
+
+    let output = Command::new("valgrind")
+        .args(["--tool=cachegrind", "--cache-sim=no"])
+        .args(["--cachegrind-out-file=counted", env!("CARGO_BIN_EXE_synod")])
+        .args(arguments)
+        .current_dir(folder.path())
+        .output();
+    let output = output.expect("valgrind is installed, as by `tests/run`");
+    assert!(output.status.success(), "{}", said(&output).1);
+
+    let counted = fs::read_to_string(folder.path().join("counted")).expect("valgrind wrote it");
+    let (_, summary) = counted.rsplit_once("summary:").expect("it ends with one");
+    summary.trim().parse().expect("it is a number")
+}
