@@ -28,6 +28,9 @@ jobs:
       - uses: actions/checkout@v6
       - run: rustup update stable --no-self-update
       - run: cargo build --release --locked
+        env: # slower to compile, faster to run
+          CARGO_INCREMENTAL: '0'
+          CARGO_PROFILE_RELEASE_LTO: thin
       - run: |
           cp target/release/${{ matrix.program }} .
           ${{ matrix.pack }} synod-${{ matrix.system }}.${{ matrix.ending }} ${{ matrix.program }} LICENSE-MIT LICENSE-APACHE

@@ -109,6 +109,7 @@ impl Area {
     }
 
     /// Whether the two areas overlap or are less than `air` apart.
+    #[inline(always)] // the innermost step of placing anything
     pub fn meets(self, other: Area, air: i32) -> bool {
         2 * (self.x - other.x).abs() < self.width + other.width + 2 * air
             && 2 * (self.y - other.y).abs() < self.height + other.height + 2 * air

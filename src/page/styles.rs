@@ -105,9 +105,7 @@ fn without_spaces(style: &str) -> String {
     let mut parts: Vec<String> = style.split('"').map(String::from).collect();
     for part in parts.iter_mut().step_by(2) {
         for (long, short) in SPACES {
-            if part.contains(long) {
-                *part = part.replace(long, short);
-            }
+            *part = part.replace(long, short);
         }
     }
     parts.join("\"")

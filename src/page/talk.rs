@@ -33,8 +33,8 @@ impl Pages<'_> {
             .styles
             .with(&[slide::text_style(notes), "present"]);
 
-        let pages = self.list(scenes, has_notes, |_| None);
-        let talk = json!({ "pages": pages, "hasNotes": has_notes });
+        let mut talk = json!({ "hasNotes": has_notes });
+        talk["pages"] = self.list(scenes, has_notes, |_| None).into();
         let words = self.talk_words(&style, &talk, Vec::new(), false);
         let page = templates.fill("present.html", &words, found)?;
         Some(seal_around(page, &[]))
@@ -59,12 +59,10 @@ impl Pages<'_> {
         let mut shared = SharedTexts::new(code.chain([self.deck.logo.as_str()]), images);
         let mut html = |name: &str| Some(shared.split(pages.get(name)?.html.pieces()));
 
-        let talk = json!({
-            "pages": self.list(scenes, has_notes, &mut html),
-            "overview": html(OVERVIEW),
-            "shared": shared.used(),
-            "hasNotes": has_notes,
-        });
+        let mut talk = json!({ "hasNotes": has_notes });
+        talk["pages"] = self.list(scenes, has_notes, &mut html).into();
+        talk["overview"] = html(OVERVIEW).into();
+        talk["shared"] = shared.used().into();
 
         let style = self.paper_style(scenes) + templates.styles.get("present");
         let sheets = self.sheets(scenes, has_notes);

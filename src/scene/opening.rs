@@ -8,12 +8,11 @@ use crate::protocol::evaluate::Registers;
 use crate::protocol::program::{Program, RoleId};
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::play::Play;
-use crate::scene::random_runs::{RUNS, look_around};
+use crate::scene::random_runs::{FAULTS, RUNS, look_around};
 use crate::scene::room::Room;
 use crate::scene::setting::Setting;
 use crate::scene::shown::{cut, message, registers, values};
 use crate::scene::{Scene, ValueForm, channels};
-use crate::simulation::fault::FaultSet;
 use crate::simulation::settle::Drive;
 use crate::simulation::timing::Timing;
 use crate::simulation::world::{EnvelopeId, World};
@@ -98,7 +97,8 @@ pub fn make_room(scene: &mut Scene) {
 struct Explored {
     cluster: Cluster,
     drive: Drive,
-    faults: FaultSet,
+    /// Which of the faults of random runs are allowed.
+    faults: [bool; 2],
     timings: Vec<Timing>,
     cast: Cast,
     program: Arc<Program>,
@@ -117,7 +117,7 @@ fn explored(setting: &Setting, cast: &Cast) -> Arc<Room> {
     let explored = Explored {
         cluster: setting.cluster.clone(),
         drive: setting.drive,
-        faults: setting.faults,
+        faults: FAULTS.map(|fault| setting.faults.has(fault)),
         timings: setting.timings.clone(),
         cast: cast.clone(),
         program: setting.program.clone(),

@@ -12,6 +12,8 @@ use std::collections::btree_map::{BTreeMap, Entry};
 
 /// The number of runs.
 pub const RUNS: u32 = 16;
+/// The faults that happen in them, if the scene allows it.
+pub const FAULTS: [Fault; 2] = [Fault::Kill, Fault::Restart];
 /// The number of clicks in each run.
 const CLICKS: usize = 60;
 /// The time between two clicks, in milliseconds.
@@ -91,13 +93,14 @@ impl RandomReader<'_> {
             Vec::new()
         };
 
+        let [may_crash, may_restart] = FAULTS.map(|fault| faults.has(fault));
         let act = match self.chance.below(10) {
             1..=6 if !waiting.is_empty() => {
                 let envelope = self.chance.one_of(&waiting).expect("there is one");
                 Act::Deliver(envelope.from, envelope.to, envelope.nth)
             }
-            0 if faults.has(Fault::Kill) && is_alive => Act::Actor(Fault::Kill, actor),
-            _ if faults.has(Fault::Restart) && !is_alive => Act::Actor(Fault::Restart, actor),
+            0 if may_crash && is_alive => Act::Actor(Fault::Kill, actor),
+            _ if may_restart && !is_alive => Act::Actor(Fault::Restart, actor),
             _ => return self.offered(timeline, actor),
         };
         Ok(Some(act))
