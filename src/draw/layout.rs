@@ -216,7 +216,7 @@ fn in_columns(scene: &Scene, room: Room) -> Arrangement {
     cheapest(scene, &[row, room])
 }
 
-/// The cheapest arrangement in any of these rooms, or in the first one if they cost the same.
+/// The cheapest arrangement in any of these rooms. If two cost the same, the earlier room wins.
 fn cheapest(scene: &Scene, rooms: &[Room]) -> Arrangement {
     let best = rooms
         .iter()
@@ -227,8 +227,8 @@ fn cheapest(scene: &Scene, rooms: &[Room]) -> Arrangement {
 /// An arrangement, and its price.
 type Priced = (i32, Arrangement);
 
-/// Finds the cheapest arrangement of a scene that fits into `room`, if it is cheaper than the `best`
-/// one so far.
+/// Finds the cheapest arrangement of a scene that fits into `room`. Returns the `best` one so far
+/// unless that costs more.
 fn place(scene: &Scene, room: Room, mut best: Option<Priced>) -> Option<Priced> {
     let layout = Layout::new(scene, room);
     let (mut forms, mut needs) = (FxHashMap::default(), FxHashMap::default());

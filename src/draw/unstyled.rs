@@ -171,14 +171,15 @@ impl Markup<'_> {
             return write!(self.text, "{element}").expect("writing to memory cannot fail");
         };
 
+        // Its classes add a few attributes.
         let name = element.get_name();
-        // There is room for those that its classes add.
         let mut attributes = Vec::with_capacity(own.len() + 4);
         attributes.extend(own.iter().map(|(name, value)| (name.as_str(), &**value)));
 
         let class = attributes.iter().find(|(name, _)| *name == "class");
         let class = class.map_or("", |(_, class)| *class);
         let classes: Vec<&str> = class.split_ascii_whitespace().collect();
+
         let looks = self.looks;
         let accent = if classes.contains(&"dead") {
             looks.light("muted")

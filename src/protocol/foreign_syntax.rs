@@ -47,6 +47,7 @@ const SIGNS: [(&str, &str, &str); 22] = [
 /// Finds a sign from another language at the beginning of `rest`, the rest of a line. `name` is
 /// the name before it, for examples, and `is_first` says whether nothing precedes it on its line.
 pub fn sign<'a>(rest: &'a str, name: &str, is_first: bool) -> Option<Foreign<'a>> {
+    // Most tokens are names and numbers.
     if rest.starts_with(|first: char| first.is_ascii_alphanumeric()) {
         return None;
     }

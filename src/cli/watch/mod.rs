@@ -1,8 +1,8 @@
 //! Rebuilds a deck whenever its files change, serves it, and keeps the output folder up to date.
 //! There is one build at a time, and changes during a build lead to one more build.
 //!
-//! The slides that are open are made and served first. So an author does not wait for all the other
-//! pages.
+//! The slides that are open are made and served first. That way, an author does not wait for all
+//! the other pages.
 
 mod changes;
 mod edit;
