@@ -317,33 +317,21 @@ fn build_in(
     let languages = other_languages(inputs, translation, own, &files);
     let pages = Pages::new(&deck, &looks, &templates, inputs.series.as_ref(), languages);
 
-    // The other pages take as long as all slides together, so we make both in parallel.
-    let (slides, others) = both(
+    let made = all_pages(
+        &pages,
+        &deck,
+        &scenes,
+        inputs.extras,
+        on_progress,
         diagnostics,
-        |diagnostics| slides(&pages, &deck, &scenes, on_progress, diagnostics),
-        |diagnostics| other_pages(&pages, &scenes, inputs.extras.notes, diagnostics),
-    );
-    let (mut made, mut others) = (slides?, others?);
+    )?;
 
-    if inputs.extras.single {
-        let overview = others.iter().filter(|(name, _)| name == "overview.html");
-        let inner = made.iter().chain(overview);
-        let inner = inner.map(|(name, page)| (&**name, page)).collect();
-
-        let single = pages.single(&scenes, &inner, inputs.extras.notes, diagnostics)?;
-        others.push(("deck.html".to_string(), single));
-    }
-
-    made.extend(others);
     let address = deck.settings.address.clone();
     let previewed = deck.slides.iter().filter(|_| !address.is_empty());
     let site = Site {
         title: deck.settings.title.clone(),
         card: pages.card(&scenes, preview),
-        files: made
-            .into_iter()
-            .map(|(name, page)| (name, page.html))
-            .collect(),
+        files: made,
         checks: kept.write(),
         unsearched,
         previews: previewed.map(|slide| slide.page.clone()).collect(),
@@ -523,6 +511,36 @@ fn by_slide<'a>(deck: &Deck, scenes: &'a [Scene]) -> Vec<Option<&'a Scene>> {
 
 /// The name and the content of a page.
 type Page = (String, Sealed);
+
+/// All pages of a deck, by name.
+fn all_pages(
+    pages: &Pages<'_>,
+    deck: &Deck,
+    scenes: &[Option<&Scene>],
+    extras: Extras,
+    on_progress: &mut OnBuild<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Option<BTreeMap<String, Contents>> {
+    // The other pages take as long as all slides together, so we make both in parallel.
+    let (slides, others) = both(
+        diagnostics,
+        |diagnostics| slides(pages, deck, scenes, on_progress, diagnostics),
+        |diagnostics| other_pages(pages, scenes, extras.notes, diagnostics),
+    );
+    let (slides, mut others) = (slides?, others?);
+
+    if extras.single {
+        let overview = others.iter().filter(|(name, _)| name == "overview.html");
+        let inner = slides.iter().chain(overview);
+        let inner = inner.map(|(name, page)| (&**name, page)).collect();
+
+        let single = pages.single(scenes, &inner, extras.notes, diagnostics)?;
+        others.push(("deck.html".to_string(), single));
+    }
+
+    let all = slides.into_iter().chain(others);
+    Some(all.map(|(name, page)| (name, page.html)).collect())
+}
 
 /// The pages of the slides.
 fn slides(
