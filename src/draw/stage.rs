@@ -17,12 +17,15 @@ use crate::draw::measure;
 use crate::draw::number::number;
 use crate::draw::rest::{self, Message, Space, along, until};
 use crate::draw::room::{BESIDE, FRAME, LETTERS_MIN, WIDE};
-use crate::scene::Scene;
+use crate::draw::unstyled;
 use crate::scene::cast::Actor;
 use crate::scene::describe;
 use crate::scene::flight::{Fate, Flight};
 use crate::scene::frames::KeyFrame;
 use crate::scene::history::History;
+use crate::scene::{Scene, ShownRegister};
+use std::collections::BTreeMap;
+use svg::node::Blob;
 use svg::node::element::{Group, Path, Rectangle, SVG, Text};
 
 /// The side of a picture's square view box, in units. A browser fits the square to the shorter side
@@ -135,31 +138,22 @@ pub fn thumbnail(scene: &Scene, looks: &Looks) -> String {
         ..used
     };
 
-    let backdrop = Backdrop {
-        names: names(scene, looks, &wide),
-        arrangement: &wide,
-        view,
-    };
+    let backdrop = &mut Backdrop::of(scene, looks, &wide, view);
     let history = scene.history.as_ref();
-    let svg = still(scene, looks, &backdrop, &scene.still.flights, history);
+    let svg = still(scene, looks, backdrop, &scene.still.flights, history);
     in_html(svg.set("width", UNSTYLED_SMALL).into(), looks)
 }
 
 /// Draws a picture for paper, cropped to its contents. It does not show how the story goes on.
 pub fn on_paper(scene: &Scene, looks: &Looks) -> String {
     let wide = layout::arrange(scene, WIDE);
-
-    let backdrop = Backdrop {
-        names: names(scene, looks, &wide),
-        arrangement: &wide,
-        view: used(&wide),
-    };
+    let backdrop = &mut Backdrop::of(scene, looks, &wide, used(&wide));
 
     let history = scene.history.clone();
     let history = history.map(|history| History { now: 0, ..history });
     let flights = &scene.still.flights;
 
-    let svg = still(scene, looks, &backdrop, flights, history.as_ref());
+    let svg = still(scene, looks, backdrop, flights, history.as_ref());
     in_html(svg.set("width", UNSTYLED_WIDTH).into(), looks)
 }
 
@@ -174,16 +168,12 @@ pub fn frames(scene: &Scene, looks: &Looks, frames: &[KeyFrame]) -> Vec<String> 
     // A single frame is printed below the picture of its slide, and so has the same layout.
     let room = if frames.len() == 1 { WIDE } else { FRAME };
     let arrangement = layout::arrange(&first.scene, room);
-    let backdrop = Backdrop {
-        names: names(scene, looks, &arrangement),
-        arrangement: &arrangement,
-        view: used(&arrangement),
-    };
+    let backdrop = &mut Backdrop::of(scene, looks, &arrangement, used(&arrangement));
 
     frames
         .iter()
         .map(|KeyFrame { scene, flights }| {
-            let svg = still(scene, looks, &backdrop, flights, scene.history.as_ref());
+            let svg = still(scene, looks, backdrop, flights, scene.history.as_ref());
             in_html(svg.set("width", UNSTYLED_WIDTH).into(), looks)
         })
         .collect()
@@ -202,13 +192,52 @@ struct Backdrop<'a> {
     view: Area,
     /// The names of the roles.
     names: Group,
+    /// The markup of each actor in the last picture. Most look the same in the next one.
+    figures: BTreeMap<Actor, (Pose, Blob)>,
+}
+
+/// What may be different about an actor in the pictures of one scene.
+#[derive(PartialEq)]
+struct Pose {
+    is_dead: bool,
+    is_isolated: bool,
+    registers: Option<Vec<ShownRegister>>,
+}
+
+impl<'a> Backdrop<'a> {
+    /// The backdrop of pictures that show this part of an arrangement.
+    fn of(scene: &Scene, looks: &Looks, arrangement: &'a Arrangement, view: Area) -> Backdrop<'a> {
+        Backdrop {
+            arrangement,
+            view,
+            names: names(scene, looks, arrangement),
+            figures: BTreeMap::new(),
+        }
+    }
+
+    /// Draws an actor at its place.
+    fn figure(&mut self, scene: &Scene, looks: &Looks, actor: Actor) -> Blob {
+        let pose = Pose {
+            is_dead: scene.dead.contains(&actor),
+            is_isolated: scene.isolated.contains(&actor),
+            registers: scene.registers.get(&actor).cloned(),
+        };
+        if let Some((_, figure)) = self.figures.get(&actor).filter(|(last, _)| *last == pose) {
+            return figure.clone();
+        }
+
+        let figure = placed(scene, looks, self.arrangement, actor);
+        let figure = Blob::new(unstyled::markup(&figure, looks));
+        self.figures.insert(actor, (pose, figure.clone()));
+        figure
+    }
 }
 
 /// Draws a picture that stands still.
 fn still(
     scene: &Scene,
     looks: &Looks,
-    backdrop: &Backdrop<'_>,
+    backdrop: &mut Backdrop<'_>,
     flights: &[Flight],
     history: Option<&History>,
 ) -> SVG {
@@ -222,7 +251,7 @@ fn still(
     }
 
     for actor in scene.cast.actors() {
-        world = world.add(placed(scene, looks, arrangement, actor));
+        world = world.add(backdrop.figure(scene, looks, actor));
     }
 
     // Names go on top because the ring around an isolated actor would cross the name of its role.

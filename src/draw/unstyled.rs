@@ -233,7 +233,9 @@ impl Markup<'_> {
         self.text.push('>');
         let mut has_lines = false;
         for child in children {
-            has_lines = child.get_attributes().is_some() || name == "style";
+            // A blob is an element that has become markup before.
+            let is_element = child.get_attributes().is_some() || child.get_name() == "blob";
+            has_lines = is_element || name == "style";
             if has_lines {
                 self.text.push('\n');
             }

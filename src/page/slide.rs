@@ -220,28 +220,20 @@ impl<'a> Pages<'a> {
 
     /// The pictures with the casts that readers may choose, except for the scene's own.
     fn other_casts(&self, scene: &Scene, inside: &mut Vec<String>) -> Vec<OtherCast> {
-        let mut casts: Vec<OtherCast> = Vec::new();
-        let turned = scene.play.iter().flat_map(|play| &play.turned);
+        let drawn = scene.other_casts().into_iter().filter_map(|nth| {
+            let other = &scene.play.as_ref()?.turned[nth];
+            let play = other.play.as_ref()?;
+            let counts = play.program.role_ids();
+            let counts = counts.map(|role| play.cluster.of(role).count().to_string());
 
-        for other in turned.filter(|other| other.cast != scene.cast) {
-            let Some(play) = &other.play else { continue };
-            let cast = play
-                .program
-                .role_ids()
-                .map(|role| play.cluster.of(role).count().to_string())
-                .collect::<Vec<_>>()
-                .join(",");
-
-            if casts.iter().all(|known| known.cast != cast) {
-                let picture = stage::draw(other, self.looks, "picture");
-                casts.push(OtherCast {
-                    cast,
-                    picture: with_style(&picture.svg, &arrangements(&picture, false), inside),
-                    described: describe::describe(other),
-                });
-            }
-        }
-        casts
+            let picture = stage::draw(other, self.looks, "picture");
+            Some(OtherCast {
+                cast: counts.collect::<Vec<_>>().join(","),
+                picture: with_style(&picture.svg, &arrangements(&picture, false), inside),
+                described: describe::describe(other),
+            })
+        });
+        drawn.collect()
     }
 
     /// The style of a page, with the rules for its texts and its picture.

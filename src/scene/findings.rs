@@ -8,7 +8,7 @@ use crate::protocol::claim::ClaimKind;
 use crate::protocol::program::ClaimId;
 use crate::scene::play::Play;
 use crate::scene::written::Find;
-use crate::scene::{Scene, opening, verdict};
+use crate::scene::{Scene, verdict};
 use crate::simulation::claims::holds_in;
 use crate::simulation::moves::{self, Move};
 use crate::story::mistakes;
@@ -49,7 +49,6 @@ impl Scene {
         for (scene, result) in play.turned.iter_mut().zip(&findings.turned) {
             if let (Some(variant), Some(result)) = (&mut scene.play, result) {
                 variant.take_what_breaks(result);
-                opening::make_room(scene);
             }
         }
 
@@ -59,8 +58,8 @@ impl Scene {
             play.judge_answers(&findings.answers, diagnostics);
         }
 
-        if play.find.is_some() || !play.switches.is_empty() {
-            opening::make_room(self);
+        if play.find.is_some() || !play.switches.is_empty() || !play.turned.is_empty() {
+            self.make_room();
         }
     }
 }

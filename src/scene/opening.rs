@@ -20,7 +20,8 @@ use rustc_hash::FxHashSet;
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// Adds the opening picture to the scene: registers, crashed actors, and connections.
+/// Adds the opening picture to the scene: registers, and actors that have crashed or are cut off.
+/// If it is ever drawn, [`Scene::make_room`] has to follow.
 pub fn open(scene: &mut Scene, play: Play, place: &Place, reader: &Reader) {
     if !scene.registers.is_empty() {
         let help = "remove `registers`; the quoted texts in the protocol say what is shown";
@@ -48,16 +49,37 @@ pub fn open(scene: &mut Scene, play: Play, place: &Place, reader: &Reader) {
     }
 
     scene.play = Some(play);
-    make_room(scene);
-    if let Some(play) = &scene.play {
-        scene.cut = cut(&scene.cast, &scene.connections, play, &play.opening);
+}
+
+impl Scene {
+    /// Makes room in its picture, and in those with other casts.
+    pub(super) fn make_room(&mut self) {
+        make_room(self);
+
+        let drawn = self.other_casts();
+        if let Some(play) = &mut self.play {
+            drawn
+                .into_iter()
+                .for_each(|nth| make_room(&mut play.turned[nth]));
+        }
+    }
+
+    /// Which of its combinations of numbers have a picture of their own: the first one with each
+    /// other cast.
+    pub fn other_casts(&self) -> Vec<usize> {
+        let turned = self.play.as_ref().map_or(&[][..], |play| &play.turned);
+        let is_new = |nth: &usize| {
+            let mut before = std::iter::once(self).chain(&turned[..*nth]);
+            before.all(|other| other.cast != turned[*nth].cast)
+        };
+        (0..turned.len()).filter(is_new).collect()
     }
 }
 
 /// Makes room for everything that readers may see: in the demo, with any seed, without the lines
 /// that they may strike out, and after clicks of their own. Also connects the actors between which
 /// messages travel, unless the author has chosen the connections.
-pub fn make_room(scene: &mut Scene) {
+fn make_room(scene: &mut Scene) {
     let Some(play) = &scene.play else { return };
     let mut room = Room::default();
     for play in std::iter::once(play).chain(&play.switches) {
@@ -89,6 +111,7 @@ pub fn make_room(scene: &mut Scene) {
     if !scene.are_connections_chosen {
         scene.connections.extend(connections);
     }
+    scene.cut = cut(&scene.cast, &scene.connections, play, &play.opening);
     room.give(scene);
 }
 

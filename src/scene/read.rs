@@ -60,6 +60,7 @@ fn tables(mut keys: Keys<'_>, deck: DeckContext<'_>) -> Vec<Scene> {
             if let Some(play) = &mut scene.play {
                 play.turned = turned;
             }
+            scene.make_room();
         }
         scenes.extend(next);
     }

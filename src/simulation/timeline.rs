@@ -9,7 +9,7 @@ use crate::timing::Timing;
 use crate::waits::{Wait, Waits};
 use crate::world::{Envelope, EnvelopeId, Happened, Next, Rules, Step, World};
 use protocol::evaluate::{Channel, Choice, Computed, RuntimeError};
-use protocol::program::Trigger;
+use protocol::program::{Rule, Trigger};
 use protocol::value::ActorId;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -540,7 +540,10 @@ impl Timeline {
             |timeline, next| timeline.apply(stage, next.step_of(actor)).map(drop),
         )?;
 
-        self.wait(stage, actor)?;
+        // To settle, it has tried all its guards, so no error is left to be found in them.
+        if stage.rules.role(actor).rules.iter().any(waits_for_time) {
+            self.wait(stage, actor)?;
+        }
 
         for other in stage.rules.cluster.actors() {
             if other != actor && stage.rules.role(other).looks() {
@@ -608,6 +611,11 @@ impl Timeline {
 
         Some(arrives)
     }
+}
+
+/// Whether a rule is an action `after` some time.
+fn waits_for_time(rule: &Rule) -> bool {
+    matches!(rule.trigger, Trigger::Action { after: Some(_), .. })
 }
 
 /// Whether a click on an actor starts a rule with this trigger. An actor `is_quiet` if no message
