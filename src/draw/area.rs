@@ -10,6 +10,7 @@ pub struct Point {
 }
 
 /// Shortens lists of points.
+#[inline]
 pub const fn point(x: i32, y: i32) -> Point {
     Point { x, y }
 }
@@ -45,6 +46,7 @@ pub struct Area {
 
 impl Area {
     /// The area of this size around a point.
+    #[inline]
     pub fn around(Point { x, y }: Point, Size { width, height }: Size) -> Area {
         Area {
             x,
@@ -109,13 +111,14 @@ impl Area {
     }
 
     /// Whether the two areas overlap or are less than `air` apart.
-    #[inline(always)] // the innermost step of placing anything
+    #[inline]
     pub fn meets(self, other: Area, air: i32) -> bool {
         2 * (self.x - other.x).abs() < self.width + other.width + 2 * air
             && 2 * (self.y - other.y).abs() < self.height + other.height + 2 * air
     }
 
     /// Whether the other area lies inside.
+    #[inline]
     pub fn contains(self, other: Area) -> bool {
         self.left() <= other.left()
             && other.right() <= self.right()

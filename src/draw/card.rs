@@ -57,6 +57,7 @@ pub struct Letters {
 impl Letters {
     /// The font size of names and messages: four fifths of that of values, but no smaller than
     /// everybody can read.
+    #[inline]
     pub fn name(self) -> i32 {
         (self.value * 4 / 5).max(self.value.min(NAME_MIN))
     }
@@ -67,6 +68,7 @@ impl Letters {
     }
 
     /// This many hundredths of the font size of values.
+    #[inline]
     pub fn part(self, hundredths: i32) -> i32 {
         self.value * hundredths / 100
     }
@@ -104,6 +106,7 @@ pub struct Slot {
 
 impl Card {
     /// The full size.
+    #[inline]
     pub fn size(&self) -> Size {
         Size {
             width: self.width,

@@ -436,6 +436,7 @@ fn seen(
 }
 
 /// Whether something of this size around a point would cover a card, or get too close.
+#[inline]
 fn covers(card: Area, point: Point, size: Size, air: i32) -> bool {
     Area::around(point, size).meets(card, air)
 }

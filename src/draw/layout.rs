@@ -603,6 +603,7 @@ impl<'a> Layout<'a> {
     }
 
     /// Turns a size into the extent along the sequence of roles and across it.
+    #[inline]
     fn turned(&self, Size { width, height }: Size) -> (i32, i32) {
         if self.room.is_tall {
             (height, width)

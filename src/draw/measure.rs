@@ -83,6 +83,7 @@ pub fn wrap(text: &str, size: i32, width_max: i32) -> Vec<String> {
 }
 
 /// The width of a character, in hundredths of the font size.
+#[inline]
 fn advance(character: char) -> i64 {
     match character {
         // Accents, vowel signs, and marks that only change the direction of a text.

@@ -36,31 +36,37 @@ impl Cluster {
     }
 
     /// How many actors there are.
+    #[inline]
     pub fn size(&self) -> u8 {
         self.bounds[self.bounds.len() - 1]
     }
 
     /// All actors, in order.
+    #[inline]
     pub fn actors(&self) -> impl Iterator<Item = ActorId> + use<> {
         (0..self.size()).map(ActorId)
     }
 
     /// The actors of a role, in order.
+    #[inline]
     pub fn of(&self, role: RoleId) -> impl Iterator<Item = ActorId> + use<> {
         let role = usize::from(role.0);
         (self.bounds[role]..self.bounds[role + 1]).map(ActorId)
     }
 
     /// The same as a set.
+    #[inline]
     pub fn set(&self, role: RoleId) -> u64 {
         self.of(role).fold(0, |set, actor| set | 1 << actor.0)
     }
 
     /// The role of an actor.
+    #[inline]
     pub fn role(&self, actor: ActorId) -> RoleId {
         RoleId(self.place(actor) as u8)
     }
 
+    #[inline]
     fn place(&self, actor: ActorId) -> usize {
         self.bounds[1..]
             .iter()

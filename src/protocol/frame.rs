@@ -48,6 +48,7 @@ pub struct Frame<'a> {
 
 impl<'a> Frame<'a> {
     /// Nobody and nothing to look at yet.
+    #[inline]
     pub fn new(program: &'a Program, cluster: &'a Cluster) -> Frame<'a> {
         Frame {
             program,
@@ -200,26 +201,30 @@ impl<'a> Frame<'a> {
     }
 
     /// The value of an expression, without copying it if it is in a register or a message.
+    #[inline]
     fn seen(&mut self, expr: &Expr) -> Result<Cow<'a, Value>, String> {
         let register = match expr {
             Expr::Register(at) => &self.registers[*at],
             Expr::RegisterOf(actor, role, register) => self.register_of(actor, *role, *register)?,
             Expr::Local(at) if let Cow::Borrowed(all) = self.locals => &all[usize::from(*at)],
-            _ => return Ok(Cow::Owned(self.value(expr)?)),
+            // Most others are of these kinds, and `value` takes long to get to them.
+            Expr::Value(value) => return Ok(Cow::Owned(value.clone())),
+            Expr::Binary(operator, a, b) => return self.binary(*operator, a, b).map(Cow::Owned),
+            _ => return self.value(expr).map(Cow::Owned),
         };
         Ok(Cow::Borrowed(register))
     }
 
     /// The value of a condition.
     pub fn truth(&mut self, expr: &Expr) -> Result<bool, String> {
-        match self.value(expr)? {
+        match *self.seen(expr)? {
             Value::Truth(truth) => Ok(truth),
             _ => Err("this is neither true nor false".to_string()),
         }
     }
 
     fn number(&mut self, expr: &Expr) -> Result<i32, String> {
-        match self.value(expr)? {
+        match *self.seen(expr)? {
             Value::Number(number) => Ok(number),
             _ => Err("`none` is not a number".to_string()),
         }

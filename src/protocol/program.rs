@@ -112,6 +112,7 @@ macro_rules! index {
         impl std::ops::Index<$position> for $all {
             type Output = $one;
 
+            #[inline]
             fn index(&self, position: $position) -> &$one {
                 &self[usize::from(position.0)]
             }

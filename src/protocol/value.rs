@@ -11,6 +11,7 @@ pub struct ActorId(pub u8);
 impl<T> Index<ActorId> for Vec<T> {
     type Output = T;
 
+    #[inline]
     fn index(&self, actor: ActorId) -> &T {
         &self[usize::from(actor.0)]
     }
@@ -70,6 +71,7 @@ pub const ACTORS_MAX: usize = 62;
 pub const LIST_MAX: usize = 32;
 
 /// The members of a set, in their order.
+#[inline]
 pub fn members(set: u64) -> impl Iterator<Item = ActorId> {
     let mut left = set;
     std::iter::from_fn(move || {

@@ -182,6 +182,7 @@ impl Program {
 
 impl Rule {
     /// Whether it runs when this message arrives.
+    #[inline]
     pub fn is_for(&self, wanted: MessageId) -> bool {
         matches!(self.trigger, Trigger::Message { message, .. } if message == wanted)
     }
@@ -205,6 +206,7 @@ impl Rule {
     }
 
     /// The register of which it chooses the first value, if that is all it does.
+    #[inline]
     pub fn begins(&self) -> Option<RegisterId> {
         if let Trigger::Action { begins, .. } = &self.trigger {
             *begins
