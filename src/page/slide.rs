@@ -150,17 +150,8 @@ impl<'a> Pages<'a> {
         let (caption, images) = shown(slide, scene);
         let is_cover = self.is_cover(nth);
 
-        // Going back leads to the end of the previous slide's story.
-        let before = nth.checked_sub(1).map(|before| {
-            let beats = beats(&slides[before], scenes[before]);
-            let end = if beats > 0 {
-                format!("#beat={beats}")
-            } else {
-                String::new()
-            };
-            slides[before].page.clone() + &end
-        });
-
+        let before = nth.checked_sub(1).filter(|_| slide.ways.back);
+        let before = before.map(|before| end_of(&slides[before], scenes[before]));
         let after = slides.get(nth + 1).filter(|_| slide.ways.on);
         let after = after.map(|after| after.page.clone());
         let is_last = nth + 1 == slides.len();
@@ -204,7 +195,7 @@ impl<'a> Pages<'a> {
                 opens: is_opening,
                 beside: false,
                 more: &slide.more.html,
-                prev: before.filter(|_| slide.ways.back),
+                prev: before,
                 next: after.or_else(|| next_deck.as_ref().map(|onward| onward.page.clone())),
                 first: nth == 0,
                 onward: next_deck.or_else(|| self.all_decks().filter(|_| is_last)),
@@ -461,6 +452,14 @@ pub(super) fn texts<'s>(
 pub(super) fn beats(slide: &Slide, scene: Option<&Scene>) -> usize {
     let play = scene.and_then(|scene| scene.play.as_ref());
     play.map_or_else(|| points(slide, scene), |play| play.story.beats.len())
+}
+
+/// The address of a slide at the end of its story, which is where going back leads.
+fn end_of(slide: &Slide, scene: Option<&Scene>) -> String {
+    match beats(slide, scene) {
+        0 => slide.page.clone(),
+        beats => format!("{}#beat={beats}", slide.page),
+    }
 }
 
 /// The number of points that appear one by one. Those inside another point appear with it. Beside a
