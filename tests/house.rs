@@ -202,6 +202,16 @@ fn tests_turn_on_no_features_that_the_command_does_not() {
     );
 }
 
+/// What is optimised while linking gets the level of the last package, which is none in `release`.
+#[test]
+fn the_published_program_is_linked_with_optimisation() {
+    let read = |path| fs::read_to_string(root().join(path)).expect("it can be read");
+    let (workflow, manifest) = (read(".github/workflows/release.yml"), read("Cargo.toml"));
+
+    assert!(workflow.contains("cargo build --profile published"));
+    assert!(manifest.contains("[profile.published.package]\nsynod = { opt-level = 3 }"));
+}
+
 #[test]
 fn only_the_command_line_touches_the_world() {
     let world = [

@@ -27,12 +27,9 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - run: rustup update stable --no-self-update
-      - run: cargo build --release --locked
-        env: # slower to compile, faster to run
-          CARGO_INCREMENTAL: '0'
-          CARGO_PROFILE_RELEASE_LTO: thin
+      - run: cargo build --profile published --locked
       - run: |
-          cp target/release/${{ matrix.program }} .
+          cp target/published/${{ matrix.program }} .
           ${{ matrix.pack }} synod-${{ matrix.system }}.${{ matrix.ending }} ${{ matrix.program }} LICENSE-MIT LICENSE-APACHE
       - uses: actions/upload-artifact@v7
         with:
