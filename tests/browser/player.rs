@@ -67,7 +67,10 @@ pub async fn show(browser: &Browser, tab: &str) {
 /// Clicks on an item of the menu, which contains most controls.
 pub async fn from_menu(browser: &Browser, item: &str) {
     browser.click("[popovertarget=menu]").await;
-    browser.click(&format!("#menu [data-do={item}]")).await;
+    // An item exists before the menu has opened, but cannot be clicked yet.
+    let item = format!("#menu:popover-open [data-do={item}]");
+    browser.click(&item).await;
+
     // The menu stays open, and would cover whatever the test clicks on next.
     browser
         .ask("(document.getElementById('menu').hidePopover(), true)")
