@@ -202,7 +202,7 @@ fn tests_turn_on_no_features_that_the_command_does_not() {
     );
 }
 
-/// What is optimised while linking gets the level of the last package, which is none in `release`.
+/// Link-time optimisation uses the level of the final crate, which is 0 in `release`.
 #[test]
 fn the_published_program_is_linked_with_optimisation() {
     let read = |path| fs::read_to_string(root().join(path)).expect("it can be read");

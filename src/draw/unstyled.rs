@@ -233,7 +233,7 @@ impl Markup<'_> {
         self.text.push('>');
         let mut has_lines = false;
         for child in children {
-            // A blob is an element that has become markup before.
+            // A blob is an element that has already been turned into markup.
             let is_element = child.get_attributes().is_some() || child.get_name() == "blob";
             has_lines = is_element || name == "style";
             if has_lines {

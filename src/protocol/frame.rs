@@ -207,7 +207,7 @@ impl<'a> Frame<'a> {
             Expr::Register(at) => &self.registers[*at],
             Expr::RegisterOf(actor, role, register) => self.register_of(actor, *role, *register)?,
             Expr::Local(at) if let Cow::Borrowed(all) = self.locals => &all[usize::from(*at)],
-            // Most others are of these kinds, and `value` takes long to get to them.
+            // These are the most common of the rest, and going through `value` is slower.
             Expr::Value(value) => return Ok(Cow::Owned(value.clone())),
             Expr::Binary(operator, a, b) => return self.binary(*operator, a, b).map(Cow::Owned),
             _ => return self.value(expr).map(Cow::Owned),

@@ -21,7 +21,7 @@ use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// Adds the opening picture to the scene: registers, and actors that have crashed or are cut off.
-/// If it is ever drawn, [`Scene::make_room`] has to follow.
+/// Call [`Scene::make_room`] before drawing it.
 pub fn open(scene: &mut Scene, play: Play, place: &Place, reader: &Reader) {
     if !scene.registers.is_empty() {
         let help = "remove `registers`; the quoted texts in the protocol say what is shown";
@@ -54,13 +54,13 @@ pub fn open(scene: &mut Scene, play: Play, place: &Place, reader: &Reader) {
 impl Scene {
     /// Makes room in its picture, and in those with other casts.
     pub(super) fn make_room(&mut self) {
-        make_room(self);
+        make_room_in(self);
 
         let drawn = self.other_casts();
         if let Some(play) = &mut self.play {
-            drawn
-                .into_iter()
-                .for_each(|nth| make_room(&mut play.turned[nth]));
+            for nth in drawn {
+                make_room_in(&mut play.turned[nth]);
+            }
         }
     }
 
@@ -79,7 +79,7 @@ impl Scene {
 /// Makes room for everything that readers may see: in the demo, with any seed, without the lines
 /// that they may strike out, and after clicks of their own. Also connects the actors between which
 /// messages travel, unless the author has chosen the connections.
-fn make_room(scene: &mut Scene) {
+fn make_room_in(scene: &mut Scene) {
     let Some(play) = &scene.play else { return };
     let mut room = Room::default();
     for play in std::iter::once(play).chain(&play.switches) {

@@ -540,7 +540,7 @@ impl Timeline {
             |timeline, next| timeline.apply(stage, next.step_of(actor)).map(drop),
         )?;
 
-        // To settle, it has tried all its guards, so no error is left to be found in them.
+        // Settling has evaluated all its guards, so skipping this hides no error in them.
         if stage.rules.role(actor).rules.iter().any(waits_for_time) {
             self.wait(stage, actor)?;
         }
