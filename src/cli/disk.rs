@@ -4,13 +4,19 @@
 
 use crate::cli::Failure;
 use crate::diagnostic::grouped;
-use std::fs::{self, Metadata};
+use std::fs::{self, Metadata, OpenOptions, Permissions};
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 use tempfile::TempDir;
 
 /// The start and the end of the name of a folder of drafts.
 const DRAFTS: (&str, &str) = (".synod-", ".draft");
+/// How long to wait before each new attempt to rename or remove a file, in milliseconds. Virus
+/// scanners and programs like Dropbox open every new file for a moment, and Windows then refuses.
+const RETRY_DELAYS: [u64; 9] = [5, 10, 20, 40, 80, 160, 320, 640, 1280];
+/// Windows' `ERROR_SHARING_VIOLATION` and `ERROR_LOCK_VIOLATION`, which have no [`ErrorKind`].
+const IN_USE: [i32; 2] = [32, 33];
 
 /// The contents of an input file of at most `max` bytes; `None` if there is no such file. It may be
 /// a link, because authors share files in this way.
@@ -90,14 +96,43 @@ fn in_the_way(path: &Path, there: &Metadata, wanted: &str) -> Failure {
 /// Writes a file and replaces any that is already there. Whoever reads it gets either the old one
 /// or the new one, and nothing is written through a link.
 pub fn replace(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
-    replace_in(folder_of(path), path, bytes).map_err(|error| failure("write", path, &error))
+    replace_with(path, bytes, None).map_err(|error| failure("write", path, &error))
 }
 
-fn replace_in(folder: &Path, path: &Path, bytes: &[u8]) -> io::Result<()> {
-    let drafts = drafts_in(folder)?;
+fn replace_with(path: &Path, bytes: &[u8], permissions: Option<Permissions>) -> io::Result<()> {
+    let drafts = drafts_in(folder_of(path))?;
     let draft = drafts.path().join("draft");
     fs::write(&draft, bytes)?;
-    fs::rename(draft, path)
+    if let Some(permissions) = permissions {
+        fs::set_permissions(&draft, permissions)?;
+    }
+    rename(&draft, path)
+}
+
+/// Renames a file or a folder, and waits a little if another program has it open.
+pub fn rename(from: &Path, to: &Path) -> io::Result<()> {
+    retry(|| fs::rename(from, to), std::thread::sleep)
+}
+
+fn retry(
+    mut attempt: impl FnMut() -> io::Result<()>,
+    mut wait: impl FnMut(Duration),
+) -> io::Result<()> {
+    for delay in RETRY_DELAYS {
+        match attempt() {
+            // Windows also denies access to a file that is merely open.
+            Err(error) if is_in_use(&error) || error.kind() == ErrorKind::PermissionDenied => {
+                wait(Duration::from_millis(delay));
+            }
+            result => return result,
+        }
+    }
+    attempt()
+}
+
+fn is_in_use(error: &io::Error) -> bool {
+    let code = error.raw_os_error().filter(|_| cfg!(windows));
+    error.kind() == ErrorKind::ResourceBusy || code.is_some_and(|code| IN_USE.contains(&code))
 }
 
 /// The folder around a file. A name without a path is in the current folder.
@@ -108,20 +143,37 @@ pub fn folder_of(file: &Path) -> &Path {
     folder.unwrap_or(Path::new("."))
 }
 
-/// Does the same for a file of an author, which keeps its permissions.
+/// Replaces a file of an author, which keeps its permissions. Fails if it is read-only.
 pub fn rewrite(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+    check_writable(path)?;
     let permissions = fs::metadata(path).map(|metadata| metadata.permissions());
-    replace(path, bytes)?;
-    if let Ok(permissions) = permissions {
-        let kept = fs::set_permissions(path, permissions);
-        kept.map_err(|error| failure("write", path, &error))?;
+    replace_with(path, bytes, permissions.ok()).map_err(|error| failure("write", path, &error))
+}
+
+/// Fails if there is a file that we may not write. A rename would replace it anyway, because only
+/// the permissions of its folder count for that.
+pub fn check_writable(path: &Path) -> Result<(), Failure> {
+    let Some(metadata) = regular(path, fs::metadata(path))? else {
+        return Ok(());
+    };
+    // The file may be writable, but only for somebody else.
+    let is_denied = || {
+        let opened = OpenOptions::new().write(true).open(path);
+        opened.is_err_and(|error| error.kind() == ErrorKind::PermissionDenied)
+    };
+    if metadata.permissions().readonly() || is_denied() {
+        return Err(Failure::Machine(format!(
+            "`{}` is read-only; allow writing to it, and try again",
+            path.display()
+        )));
     }
     Ok(())
 }
 
-/// Removes a file.
+/// Removes a file, and waits a little if another program has it open.
 pub fn remove(path: &Path) -> Result<(), Failure> {
-    fs::remove_file(path).map_err(|error| failure("remove", path, &error))
+    retry(|| fs::remove_file(path), std::thread::sleep)
+        .map_err(|error| failure("remove", path, &error))
 }
 
 /// Where a path leads if every link in it is followed. The file itself need not exist.
@@ -195,6 +247,10 @@ pub fn failure(tried: &str, path: &Path, error: &io::Error) -> Failure {
 /// How to fix a system error.
 pub fn remedy(error: &io::Error) -> &'static str {
     match error.kind() {
+        _ if is_in_use(error) => "another program has it open; close it there, and try again",
+        ErrorKind::PermissionDenied if cfg!(windows) => {
+            "close it in other programs and check its permissions, or choose another place"
+        }
         ErrorKind::NotFound => "its folder is missing; make the folder and try again",
         ErrorKind::PermissionDenied => {
             "check its permissions with `ls -l`, or choose another place"
@@ -208,5 +264,36 @@ pub fn remedy(error: &io::Error) -> &'static str {
         ErrorKind::FileTooLarge => "files cannot be this large here (see `ulimit -f`)",
         ErrorKind::InvalidFilename => "choose a shorter name",
         _ => "try again, or choose another place",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{RETRY_DELAYS, retry};
+    use std::io::ErrorKind::{NotFound, PermissionDenied, ResourceBusy};
+
+    #[test]
+    fn a_blocked_rename_is_retried_for_a_while() {
+        for (kind, n_failures, expected, n_waits) in [
+            (PermissionDenied, 0, Ok(()), 0),
+            (PermissionDenied, 3, Ok(()), 3),
+            (ResourceBusy, 1, Ok(()), 1),
+            (
+                PermissionDenied,
+                99,
+                Err(PermissionDenied),
+                RETRY_DELAYS.len(),
+            ),
+            (NotFound, 1, Err(NotFound), 0),
+        ] {
+            let mut failures = std::iter::repeat_n(kind, n_failures);
+            let mut waits = Vec::new();
+            let result = retry(
+                || failures.next().map_or(Ok(()), |kind| Err(kind.into())),
+                |delay| waits.push(delay),
+            );
+            assert_eq!(result.map_err(|error| error.kind()), expected);
+            assert_eq!(waits.len(), n_waits, "{kind} {n_failures}");
+        }
     }
 }

@@ -217,13 +217,13 @@ impl Output {
 
         for name in &self.changes.written {
             let place = self.folder.join(name);
-            let moved = fs::rename(self.drafts.path().join(name), &place);
+            let moved = disk::rename(&self.drafts.path().join(name), &place);
             moved.map_err(|error| again(failure("write", &place, &error)))?;
         }
 
         for name in &self.changes.removed {
             let place = self.folder.join(name);
-            fs::remove_file(&place).map_err(|error| again(failure("remove", &place, &error)))?;
+            disk::remove(&place).map_err(again)?;
             // With its last page, a translation loses its folder.
             let around = place.parent().filter(|around| *around != self.folder);
             around.map(fs::remove_dir);
@@ -244,9 +244,11 @@ impl Output {
         // The drafts are inside the folder, so they first have to leave it.
         let beside = disk::drafts_in(disk::folder_of(&self.folder))?;
         let moved = beside.path().join("new");
+        // Only the way back is retried: Windows never replaces a folder, and moving the files one
+        // by one is quicker than waiting.
         fs::rename(drafts, &moved)?;
         fs::rename(&moved, &self.folder).inspect_err(|_| {
-            let _ = fs::rename(&moved, drafts);
+            let _ = disk::rename(&moved, drafts);
         })
     }
 

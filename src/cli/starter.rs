@@ -54,7 +54,7 @@ pub fn write(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Failure> {
     // The deck comes last: once it is there, everything is.
     for name in ["dist", "content"] {
         let place = dir.join(name);
-        let placed = fs::rename(draft.path().join(name), &place);
+        let placed = disk::rename(&draft.path().join(name), &place);
         placed.map_err(|error| failure("write", &place, &error))?;
     }
 

@@ -74,6 +74,7 @@ fn writable(content: &Path, name: &str) -> Result<PathBuf, Refusal> {
             )));
         }
     }
+    disk::check_writable(&path).map_err(cannot)?;
     Ok(real)
 }
 
