@@ -45,7 +45,7 @@ pub fn pdf(
     let page = links::to_web(&site.files[PAGE].text(), &site.address);
     // Without a window, browsers know no printer, and use Letter everywhere.
     let page = page.replacen("<html ", &format!("<html data-paper=\"{}\" ", paper()), 1);
-    browser.keep(PAGE, page.as_bytes())?;
+    browser.keep(PAGE, with_spaces_in_bookmarks(&page).as_bytes())?;
     let document = signed(&browser.print(&format!("{PAGE}#{choice}"))?);
 
     disk::replace(&file, &document)?;
@@ -53,6 +53,34 @@ pub fn pdf(
         options,
         &format!("{}, {} kB\n", file.display(), document.len() / 1000),
     )
+}
+
+/// Chromium makes a bookmark from the characters that it draws for a heading, and draws no space
+/// where a line breaks, unless it has to preserve spaces. So we collapse them in its place.
+fn with_spaces_in_bookmarks(page: &str) -> String {
+    let style = "<style>[data-bookmark]{white-space-collapse:preserve}</style></head>";
+    let mut page = page.replacen("</head>", style, 1);
+
+    for tag in ["h1", "h2"] {
+        let (open, close) = (format!("<{tag}>"), format!("</{tag}>"));
+        let mut parts = page.split(&open);
+        let mut marked = parts.next().unwrap_or_default().to_string();
+        for part in parts {
+            let Some((heading, rest)) = part.split_once(&close) else {
+                marked.extend([&open, part]);
+                continue;
+            };
+            let words: Vec<&str> = heading.split_ascii_whitespace().collect();
+            let heading = words
+                .join(" ")
+                .replace("<br> ", "<br>")
+                .replace(" <br>", "<br>");
+            let heading = heading.replace("<br>", " <br>");
+            marked += &format!("<{tag} data-bookmark>{heading}{close}{rest}");
+        }
+        page = marked;
+    }
+    page
 }
 
 /// The paper of the country that this machine is set up for.
@@ -84,7 +112,16 @@ fn untranslated(language: &str) -> Failure {
 
 #[cfg(test)]
 mod tests {
-    use super::paper_of;
+    use super::{paper_of, with_spaces_in_bookmarks};
+
+    #[test]
+    fn headings_have_one_space_wherever_a_line_may_break() {
+        let page = with_spaces_in_bookmarks("<h1> a  b<br>\nc</h1><p>d  e<h2>f</h2><h2>");
+        assert_eq!(
+            page,
+            "<h1 data-bookmark>a b <br>c</h1><p>d  e<h2 data-bookmark>f</h2><h2>"
+        );
+    }
 
     #[test]
     fn a_document_has_the_paper_of_the_country() {

@@ -100,6 +100,21 @@ pub async fn document(_: &mut Browser) {
     for (part, count) in [("/Type /Page\n", 6), ("/Type /Outlines", 1), ("/Title", 25)] {
         assert_eq!(text.matches(part).count(), count, "{part}");
     }
+
+    // A heading of several lines keeps the spaces between them.
+    let title = "Two servers may see the same requests in a different order, and so they disagree";
+    let folder = tempfile::TempDir::new().expect("a folder can be made");
+    let slides = format!("title\tsubtitle\nA\tB\n{title}<br>for ever\tC\n");
+    for (name, text) in [("deck.toml", "title = \"A\""), ("slides.tsv", &slides)] {
+        fs::write(folder.path().join(name), text).expect("it can be written");
+    }
+    let content = folder.path().to_str().expect("it is text");
+    let file = written(
+        &["pdf", "-q", "--content", content, "--print", "slides"],
+        "long.pdf",
+    );
+    let bytes = fs::read(file).expect("it was written");
+    assert!(String::from_utf8_lossy(&bytes).contains(&format!("/Title ({title} for ever)")));
 }
 
 const LIST: &str = "- The first point<br>- The second point<br>- The third point";
