@@ -50,6 +50,7 @@ mod spreadsheets;
 mod stories;
 mod studio;
 mod suite;
+mod table_edits;
 mod templates;
 mod terminal;
 mod textbook;

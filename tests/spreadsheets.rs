@@ -35,7 +35,7 @@ fn a_table_means_the_same_whichever_program_saved_it() {
 }
 
 /// A deck whose only table is this file.
-fn saved_as(name: &str, table: &[u8]) -> Inputs {
+pub fn saved_as(name: &str, table: &[u8]) -> Inputs {
     let mut deck = inputs(b"", "");
     deck.content.files.remove("slides.tsv");
     deck.content.files.insert(name.to_string(), table.to_vec());
@@ -44,11 +44,12 @@ fn saved_as(name: &str, table: &[u8]) -> Inputs {
 
 /// A workbook as small as a program may write it: its sheets with their rows, as XML. A sheet whose
 /// name begins with `hidden` is hidden.
-fn workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
+pub fn workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
     formatted(&[], sheets)
 }
 
-/// The same with some formats for numbers, which cells name by their position, from 1.
+/// The same with some formats for numbers, which cells name by their position, from 1. `id 14`
+/// is a built-in one.
 fn formatted(formats: &[&str], sheets: &[(&str, &str)]) -> Vec<u8> {
     const MAIN: &str = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
     const OFFICE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
@@ -76,6 +77,10 @@ fn formatted(formats: &[&str], sheets: &[(&str, &str)]) -> Vec<u8> {
     );
     let (mut codes, mut styles) = (String::new(), "<xf/>".to_string());
     for (nth, code) in (200..).zip(formats) {
+        if let Some(built_in) = code.strip_prefix("id ") {
+            styles += &format!("<xf numFmtId='{built_in}'/>");
+            continue;
+        }
         codes += &format!("<numFmt numFmtId='{nth}' formatCode='{code}'/>");
         styles += &format!("<xf numFmtId='{nth}'/>");
     }
@@ -101,7 +106,7 @@ fn open_document(sheets: &str) -> Vec<u8> {
     packed(vec![("content.xml".to_string(), content)])
 }
 
-fn packed(files: Vec<(String, String)>) -> Vec<u8> {
+pub fn packed(files: Vec<(String, String)>) -> Vec<u8> {
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, text) in files {
         archive
@@ -115,7 +120,7 @@ fn packed(files: Vec<(String, String)>) -> Vec<u8> {
 }
 
 /// A row whose cells are these texts.
-fn row(number: usize, cells: &[&str]) -> String {
+pub fn row(number: usize, cells: &[&str]) -> String {
     let cell = |(column, text): (char, &&str)| match text.strip_prefix('=') {
         Some(value) => format!("<c r='{column}{number}'>{value}</c>"),
         None => format!("<c r='{column}{number}' t='inlineStr'><is><t>{text}</t></is></c>"),
@@ -166,6 +171,11 @@ fn a_slide_shows_what_its_cell_shows() {
         ("0.30000000000000004", "General", "0.3"),
         ("46082.75", "d mmmm yyyy, h:mm", "1 March 2026, 18:00"),
         ("1.5", "[h]:mm", "36:00"),
+        ("0.00104745370370370", "id 47", "01:30.5"),
+        ("1.005", "0.00", "1.01"),
+        ("-2.675", "0.00", "-2.68"),
+        ("1.0049", "0.00", "1.00"),
+        ("0.285", "0%", "29%"),
     ];
     let mut rows = row(1, &["title", "subtitle"]);
     for (nth, (value, ..)) in (1..).zip(&cells) {
@@ -202,6 +212,25 @@ fn a_slide_shows_what_its_cell_shows() {
     );
 }
 
+#[test]
+fn east_asian_dates_and_times_are_not_shown_as_numbers() {
+    for (format, value, expected) in [
+        ("id 31", "46031", "2026-01-09"),
+        ("id 57", "46031", "2026-01-09"),
+        ("id 32", "0.75", "18:00"),
+        ("id 55", "0.75", "18:00:00"),
+    ] {
+        let cell = format!("<c r='B2' s='1'><v>{value}</v></c></row>");
+        let rows = row(1, &["title", "subtitle"]) + &row(2, &["A"]).replace("</row>", &cell);
+        let book = formatted(&[format], &[("A", &rows)]);
+        let (_, messages) = build(&saved_as("slides.xlsx", &book));
+        assert!(
+            messages.contains(&format!("a date, `{expected}`")),
+            "{messages}"
+        );
+    }
+}
+
 /// Numbers for Synod may have any format, too.
 #[test]
 fn a_setting_is_the_number_behind_its_cell() {
@@ -233,6 +262,135 @@ fn what_a_spreadsheet_hides_is_not_published() {
         messages.contains("slides.xlsx, A3") && messages.contains("1 warning"),
         "{messages}"
     );
+}
+
+#[test]
+fn a_row_is_hidden_however_the_file_says_so() {
+    for start in ["<row hidden='true'", "<row r='3' ht='0' customHeight='1'"] {
+        let exam = row(3, &["Exam", "The answer is B."]).replace("<row r='3'", start);
+        let rows = row(1, &["title", "subtitle"]) + &row(2, &["One", "Text"]) + &exam;
+        let site = built(&saved_as("slides.xlsx", &workbook(&[("A", &rows)])));
+        assert!(!page(&site, "overview.html").contains("Exam"), "{start}");
+    }
+}
+
+/// What cannot be read may be what says that a row is hidden.
+#[test]
+fn a_spreadsheet_that_cannot_be_read_completely_is_a_mistake() {
+    let rows = |cell: &str| row(1, &["title", "subtitle"]) + &row(2, &["One", cell]);
+    let whole = workbook(&[("A", &rows("Text"))]);
+    let forbidden = "the forbidden character U+FFFE after `Some text`";
+
+    for (name, file, expected) in [
+        (
+            "slides.xlsx",
+            workbook(&[("A", &rows("Some text\u{fffe}"))]),
+            forbidden,
+        ),
+        (
+            "slides.xlsx",
+            workbook(&[("A", &rows("a&#11;<b>"))]),
+            "not valid XML",
+        ),
+        (
+            "slides.xlsx",
+            workbook(&[
+                ("slides", &rows("=<v>7</v>").replace("'B2'", "'B2' t='s'")),
+                ("B", &rows("Old")),
+            ]),
+            "the sheet `slides` is damaged",
+        ),
+        (
+            "slides.xlsx",
+            formatted(&["<"], &[("A", &rows("Text"))]),
+            "`xl/styles.xml`",
+        ),
+        (
+            "slides.xlsx",
+            whole[..whole.len() / 2].to_vec(),
+            "its end is missing",
+        ),
+        (
+            "slides.ods",
+            open_document("<text:p>Some text\u{fffe}</text:p>"),
+            forbidden,
+        ),
+    ] {
+        let (site, messages) = build(&saved_as(name, &file));
+        assert!(site.is_none(), "{expected}");
+        for expected in [expected, "cannot be read completely", "1 mistake"] {
+            assert!(messages.contains(expected), "{expected}: {messages}");
+        }
+    }
+}
+
+#[test]
+fn a_quoted_cell_with_tabs_and_line_breaks_is_one_cell() {
+    for (table, n_slides, has_warning) in [
+        ("title\tsubtitle\nA\t\"Kinds:\na\tone\nb\ttwo\"\n", 1, true),
+        ("title\tsubtitle\nA\t\"if x:\n\treturn\"\n", 1, true),
+        (
+            "title\tsubtitle\thidden\nA\t\"a\tone\nb\ttwo\"\t0\n",
+            1,
+            true,
+        ),
+        ("title\tsubtitle\nA\t\"a\tone\nb\ttwo\"\n", 1, false),
+        // Somebody has typed a quotation that runs over two slides.
+        (
+            "state\ttitle\tsubtitle\n1\tA\t\"To be,\n2\tB\tor not\"\n",
+            2,
+            false,
+        ),
+        (
+            "title\tsubtitle\tscene\nA\t\"To be,\t\nB\tor not\"\t\n",
+            2,
+            false,
+        ),
+        (
+            "title\tsubtitle\tnotes\nA\t\"To be,\t\nB\tor not\"\t\n",
+            2,
+            false,
+        ),
+    ] {
+        let (site, messages) = build(&inputs(table.as_bytes(), ""));
+        let site = site.unwrap_or_else(|| panic!("{messages}"));
+        assert_eq!(site.files.contains_key("2.html"), n_slides == 2, "{table}");
+        assert_eq!(
+            messages.contains("read as one cell"),
+            has_warning,
+            "{table}"
+        );
+    }
+}
+
+#[test]
+fn a_code_fence_around_a_table_is_no_slide() {
+    let expected = built(&inputs(b"title\tsubtitle\nOne\tText\n", "")).files;
+    for table in [
+        "```\ntitle\tsubtitle\nOne\tText\n```\n",
+        "```csv,\ntitle,subtitle\nOne,Text\n```,",
+        "~~~markdown\n| title | subtitle |\n|---|---|\n| One | Text |\n~~~\n",
+    ] {
+        let (site, messages) = build(&inputs(table.as_bytes(), ""));
+        assert!(site.is_some_and(|site| site.files == expected), "{table}");
+        assert!(
+            messages.contains("code fence") && messages.contains("1 warning"),
+            "{messages}"
+        );
+    }
+}
+
+/// A spreadsheet shows the apostrophes of a text file, and saves them into a workbook.
+#[test]
+fn an_apostrophe_before_a_formula_sign_is_not_on_the_slide() {
+    let expected = built(&inputs(b"title\tsubtitle\n=2*3\t- one\n", "")).files;
+    let rows = row(1, &["title", "subtitle"]) + &row(2, &["'=2*3", "'- one"]);
+    for (name, table) in [
+        ("slides.csv", b"title,subtitle\n'=2*3,\"'- one\"\n".to_vec()),
+        ("slides.xlsx", workbook(&[("A", &rows)])),
+    ] {
+        assert!(built(&saved_as(name, &table)).files == expected, "{name}");
+    }
 }
 
 /// Authors hide columns that they need only once, such as `scene`.
@@ -392,6 +550,24 @@ fn a_file_with_nearly_the_right_name_is_found() {
         ),
         ("slides.xls", "slides.tsv", "save it as an Excel workbook"),
         (
+            "slides.fods",
+            "slides.tsv",
+            "open `slides.fods` in its program",
+        ),
+        (
+            "slides.txt",
+            "slides.tsv",
+            "rename `slides.txt` to `slides.tsv`",
+        ),
+        ("Slides (2).TXT", "slides.tsv", "rename `Slides (2).TXT` to"),
+        (
+            "slides.tab",
+            "slides.tsv",
+            "rename `slides.tab` to `slides.tsv`",
+        ),
+        ("slides", "slides.tsv", "rename `slides` to `slides.tsv`"),
+        ("Book1.txt", "slides.tsv", "if `Book1.txt` is the table"),
+        (
             "Lecture - slides.csv",
             "slides.tsv",
             "rename `Lecture - slides.csv` to `slides.csv`",
@@ -432,6 +608,8 @@ fn a_copy_of_the_table_that_is_not_read_is_a_warning() {
         "slides.tsv~",
         "~$slides.xlsx",
         "data.csv",
+        "slides.txt",
+        "ideas for slides.txt",
     ] {
         fs::write(content.join(name), "title,subtitle\nA,B\n").expect("it can be written");
     }
@@ -439,7 +617,8 @@ fn a_copy_of_the_table_that_is_not_read_is_a_warning() {
     for expected in [
         "content/slides.xlsx.csv",
         "content/slides (1).csv",
-        "2 warnings",
+        "content/slides.txt",
+        "3 warnings",
     ] {
         assert!(messages.contains(expected), "{expected}: {messages}");
     }

@@ -193,3 +193,40 @@ fn a_deck_is_translated_into_another_language() {
     );
     assert!(!folder.path().join("content/translations").exists());
 }
+
+#[test]
+fn texts_that_begin_like_formulas_stay_texts_in_a_translation() {
+    let folder = deck();
+    let path = |name: &str| folder.path().join("content").join(name);
+    let slides = "title,subtitle\n=> wins,\"- a\n- b\"\n@all,''=' is equal\n";
+    fs::write(path("slides.tsv"), slides).expect("it can be written");
+    fs::remove_file(path("scenes.toml")).expect("it is there");
+
+    assert!(synod(folder.path(), &["translate", "de"]).status.success());
+    let table = read(&path("translations/de.tsv"));
+    for cell in ["'=> wins", "\"'- a\n- b\"", "'@all", "''=' is equal"] {
+        assert!(table.contains(&format!("\t{cell}\t\n")), "{cell}: {table}");
+    }
+
+    let table = table.replace("\t\n", "\t'+49\n");
+    fs::write(path("translations/de.tsv"), table).expect("it can be written");
+    let (out, _) = said(&synod(folder.path(), &["translate", "de"]));
+    assert!(out.contains("every text has its translation"), "{out}");
+    assert!(synod(folder.path(), &["-q"]).status.success());
+    assert!(read(&folder.path().join("dist/de/2.html")).contains(">+49<"));
+}
+
+#[test]
+fn new_rows_of_a_translation_are_written_like_the_others() {
+    let folder = deck();
+    let table = folder.path().join("content/translations/de.tsv");
+    fs::create_dir(table.parent().expect("it has one")).expect("it is new");
+    let utf16 =
+        |text: &str| -> Vec<u8> { text.encode_utf16().flat_map(u16::to_le_bytes).collect() };
+    let before = "\u{feff}text;translation\r\nLook.;Sieh hin.";
+    fs::write(&table, utf16(before)).expect("it can be written");
+
+    assert!(synod(folder.path(), &["translate", "de"]).status.success());
+    let after = fs::read(&table).expect("it can be read");
+    assert!(after.starts_with(&utf16(&format!("{before}\r\nPaying;\r\n"))));
+}

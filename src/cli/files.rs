@@ -35,8 +35,9 @@ const FILES: [(&str, u64); 7] = [
 ];
 /// The endings of files that were probably meant to be one of these: other tables, and what an
 /// editor on Windows adds to a name.
-const NEARLY: [&str; 9] = [
-    "tsv", "csv", "xlsx", "xlsm", "ods", "xls", "xlsb", "numbers", "txt",
+const NEARLY: [&str; 14] = [
+    "tsv", "csv", "xlsx", "xlsm", "ods", "xls", "xlsb", "xltx", "fods", "ots", "numbers", "gsheet",
+    "tab", "txt",
 ];
 /// The extensions of template files.
 const TEMPLATE_ENDINGS: [&str; 4] = ["html", "css", "js", "toml"];
@@ -152,7 +153,8 @@ fn is_near(content: &Path, name: &str) -> bool {
     // Some systems do not distinguish `Slides.csv` from `slides.csv`.
     let mut known = FILES.iter().map(|(known, _)| *known);
     let is_read = known.any(|known| known == lower && content.join(known).exists());
-    !is_read && NEARLY.contains(&ending) && !name.starts_with(['.', '~'])
+    let has_no_ending = lower == "slides" && content.join(name).is_file();
+    !is_read && (NEARLY.contains(&ending) || has_no_ending) && !name.starts_with(['.', '~'])
 }
 
 /// Whether the protocols and scenes of a deck are on the disk as they are here.

@@ -3,7 +3,7 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::{Failure, disk, files, print, say, show_mistakes};
-use crate::diagnostic::{Diagnostics, Source, any_mistake, counted};
+use crate::diagnostic::{Diagnostics, Part, Source, any_mistake, counted};
 use crate::site::content::{TABLES, TRANSLATIONS};
 use crate::site::{self, Inputs};
 use crate::verify::Searches;
@@ -52,20 +52,10 @@ pub fn translate(options: &Options, language: &str) -> Result<(), Failure> {
             return print(anstream::stdout(), texts.rows.as_bytes());
         }
 
-        // A spreadsheet may have saved the table in another encoding.
-        let before = inputs
-            .content
-            .files
-            .get(&name)
-            .map(|bytes| Source::read(&name, bytes, &mut diagnostics).text.clone())
-            .unwrap_or(texts.header);
-        let end = if before.ends_with('\n') { "" } else { "\n" };
-
+        let before = inputs.content.files.get(&name);
+        let before = before.map_or(texts.header.as_bytes(), Vec::as_slice);
         disk::make_folder(&options.content.join(TRANSLATIONS))?;
-        disk::replace(
-            &path,
-            format!("{MARK}{before}{end}{}", texts.rows).as_bytes(),
-        )?;
+        disk::rewrite(&path, &appended(before, &texts.rows))?;
     }
 
     let n_texts = counted(texts.n_texts, "text");
@@ -73,4 +63,19 @@ pub fn translate(options: &Options, language: &str) -> Result<(), Failure> {
         options,
         &format!("{shown} has {n_texts} to translate, in the column `translation`\n"),
     )
+}
+
+/// A table with more rows, which get its encoding and its line ends.
+fn appended(table: &[u8], rows: &str) -> Vec<u8> {
+    let text = &Source::read("", table, &mut Diagnostics::new()).text;
+    let line_end = if text.ends_with('\n') { "" } else { "\n" };
+    let parts = [Part::Rest(0), Part::New(line_end), Part::New(rows)];
+    let table = Source::composed(table, &parts).expect("it was read without a mistake");
+
+    match String::from_utf8(table) {
+        Ok(text) if text.starts_with(MARK) => text.into_bytes(),
+        Ok(text) => format!("{MARK}{text}").into_bytes(),
+        // UTF-16 always has a mark.
+        Err(other) => other.into_bytes(),
+    }
 }

@@ -15,7 +15,7 @@ use crate::site::Inputs;
 use crate::site::content::{self, TRANSLATIONS};
 use crate::table::change::{Change, changed};
 use crate::table::strings::{Edit, KeyValue, difference, quoted, strings, with_key};
-use crate::table::translation::{COLUMNS, row_of};
+use crate::table::translation::{self, COLUMNS};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use serde::{Deserialize, Serialize};
@@ -366,22 +366,10 @@ fn translate(
             "there is no table `{name}`; `synod translate {language}` makes it"
         ))
     })?;
-    let table = content::table(&deck.content, &name, language, &mut Diagnostics::new());
+    let table = content::table(&deck.content, &name, language, &mut Diagnostics::new())
+        .ok_or_else(|| Refusal::Cannot(format!("correct the mistakes in `{file}` first")))?;
 
-    let change = match table.and_then(|table| row_of(&table, text)) {
-        Some(row) => Change::Cell {
-            row,
-            column: "translation".to_string(),
-            text: translation.to_string(),
-        },
-        None => Change::Insert {
-            at: usize::MAX,
-            cells: vec![
-                ("text".to_string(), text.to_string()),
-                ("translation".to_string(), translation.to_string()),
-            ],
-        },
-    };
+    let change = translation::change(&table, text, translation);
     let table = changed(&file, bytes(deck, &file)?, COLUMNS, &change);
     Ok((file, table.map_err(Refusal::Cannot)?))
 }

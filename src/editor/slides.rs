@@ -170,6 +170,9 @@ pub fn rearrange(
         }
 
         SlideAct::Hide(is_hidden) => {
+            if !is_hidden {
+                table.change(&Change::Unhide { row })?;
+            }
             table.change(&Change::Cell {
                 row,
                 column: "hidden".to_string(),
@@ -261,6 +264,10 @@ fn copied(
     let mut cells = slide.cells.clone();
     // Another number would be another address.
     cells.retain(|column, _| !["state", "page"].contains(column));
+    // The new row is not hidden in the spreadsheet, even if this one is.
+    if slide.is_hidden {
+        cells.insert("hidden", "1".to_string());
+    }
     if let Some(scene) = scene_of(from, slide) {
         let name = copy_scene(deck, from, &scene, files)?;
         cells.insert("scene", name);

@@ -664,8 +664,16 @@ fn misnamed(content: &Folder, name: &str) -> Option<String> {
     let other = tables
         .clone()
         .find(|other| is_copy(other, stem))
-        .or_else(|| tables.next().filter(|_| folder.is_empty()))?;
-    remedy(other, stem)
+        .or_else(|| tables.next().filter(|_| folder.is_empty()));
+    if let Some(other) = other {
+        return remedy(other, stem);
+    }
+
+    // Excel saves tabs as `.txt`, but so many other files end like that, too.
+    let names = content.files.keys().filter(|_| folder.is_empty());
+    let texts = names.filter(|other| other.to_lowercase().ends_with(".txt"));
+    let text = texts.min_by_key(|other| !other.to_lowercase().contains(stem))?;
+    Some(format!("if `{text}` is the table, rename it to `{name}`"))
 }
 
 /// Whether a file seems to be a copy of the table called `name`: `slides (1).csv`,
@@ -686,9 +694,16 @@ fn meant(file: &str) -> Option<&'static str> {
     let mut endings = lower.rsplit('.');
     let known = |ending: &str| TABLES.into_iter().find(|known| *known == ending);
     match endings.next()? {
-        "xls" | "xlsb" | "numbers" => Some(""),
-        // Windows hides the end of a name, so that somebody may have added one.
-        "txt" => known(endings.next()?),
+        "xls" | "xlsb" | "xltx" | "fods" | "ots" | "numbers" | "gsheet" => Some(""),
+        "tab" | "slides" => Some("tsv"),
+        "txt" => match endings.next()? {
+            // Excel saves tabs under this name, and a browser may add a number.
+            stem if stem.trim_end_matches(|it: char| !it.is_alphabetic()) == "slides" => {
+                Some("tsv")
+            }
+            // Windows hides the end of a name, so that somebody may have added one.
+            ending => known(ending),
+        },
         ending => known(ending),
     }
 }

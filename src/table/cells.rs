@@ -5,6 +5,7 @@
 //! doubles the quotes inside. People type quotes, too, without doubling them. Such a cell is read
 //! as it is.
 
+use crate::apostrophe;
 use diagnostic::Source;
 use std::borrow::Cow;
 use std::ops::Range;
@@ -49,15 +50,12 @@ impl WrittenCell {
         }
     }
 
-    /// A cell whose text the file has as it is, except for its spaces.
+    /// A cell without quotes around it.
     fn plain(text: &str, start: usize) -> WrittenCell {
-        let read = match breakable(text) {
-            Cow::Owned(text) => Some(text),
-            Cow::Borrowed(_) => None,
-        };
+        let read = breakable(apostrophe::strip(text));
         WrittenCell {
             range: start..start + text.len(),
-            read,
+            read: (read.len() != text.len()).then(|| read.into_owned()),
         }
     }
 
@@ -67,39 +65,20 @@ impl WrittenCell {
     }
 }
 
-/// The cells of the row that starts at `start`, in a table with this separator and number of
-/// columns. There is at least one.
-pub fn row(file: &str, start: usize, separator: char, columns: usize) -> Vec<WrittenCell> {
+/// The cells of the row that starts at `start`. There is at least one.
+pub fn row(file: &str, start: usize, separator: char) -> Vec<WrittenCell> {
     let line = file[start..].split('\n').next().unwrap_or_default();
-    if line.is_empty() {
-        return vec![WrittenCell::empty(start)];
-    }
-
     if line.contains('"')
         && let Some(cells) = quoted(file, start, separator)
-        && !is_several_rows(
-            &file[start..cells[cells.len() - 1].range.end],
-            separator,
-            columns,
-        )
     {
         return cells;
     }
-    unquoted(line, start, separator)
+    unquoted(file, start, separator)
 }
 
-/// Whether a quotation begins on one slide and ends on a later one, so that each line is a whole
-/// row. In a table with commas, nobody can tell, because texts have commas, too.
-fn is_several_rows(text: &str, separator: char, columns: usize) -> bool {
-    separator == '\t'
-        && text.contains('\n')
-        && text
-            .split('\n')
-            .all(|line| line.matches('\t').count() + 1 == columns)
-}
-
-/// The cells of a line in which quotes mean nothing.
-fn unquoted(line: &str, start: usize, separator: char) -> Vec<WrittenCell> {
+/// The cells of the line that starts at `start`, if quotes mean nothing in it.
+pub fn unquoted(file: &str, start: usize, separator: char) -> Vec<WrittenCell> {
+    let line = file[start..].split('\n').next().unwrap_or_default();
     let mut next = start;
     let mut cells = Vec::new();
     for text in line.split(separator) {
@@ -155,13 +134,10 @@ fn quoted(file: &str, start: usize, separator: char) -> Option<Vec<WrittenCell>>
             return None;
         }
 
-        let read = match breakable(text) {
-            Cow::Owned(text) => Some(text),
-            Cow::Borrowed(text) => is_quoted.then(|| text.to_string()),
-        };
+        let read = breakable(apostrophe::strip(text));
         cells.push(WrittenCell {
             range: next..next + written.len(),
-            read,
+            read: (read.len() != written.len()).then(|| read.into_owned()),
         });
         next += written.len() + 1;
     }
@@ -201,12 +177,9 @@ mod tests {
             ),
             ("say \"no\"\t5\"\n", vec!["say \"no\"", "5\""]),
             ("\"a\tb\nc", vec!["\"a", "b"]),
-            (
-                "a\t\"To be,\tb\na\tor not\"\tb\n",
-                vec!["a", "\"To be,", "b"],
-            ),
+            ("'=a\t\"'- b\"\t'c\n", vec!["=a", "- b", "'c"]),
         ] {
-            let cells = row(file, 0, '\t', 3);
+            let cells = row(file, 0, '\t');
             let texts: Vec<&str> = cells.iter().map(|cell| cell.text(file)).collect();
             assert_eq!(texts, expected, "{file:?}");
         }
@@ -215,7 +188,7 @@ mod tests {
     #[test]
     fn a_cell_of_a_spreadsheet_may_have_tabs_and_line_breaks() {
         let file = "a\t\"one\ttwo\nthree\tfour\nfive\tsix\"\nb\tc\n";
-        let cells = row(file, 0, '\t', 2);
+        let cells = row(file, 0, '\t');
         assert_eq!(cells.len(), 2);
         assert_eq!(cells[1].text(file), "one\ttwo\nthree\tfour\nfive\tsix");
     }
@@ -236,7 +209,7 @@ mod tests {
                 vec!["say \"no\"", " or \"yes\""],
             ),
         ] {
-            let cells = row(file, 0, separator, 2);
+            let cells = row(file, 0, separator);
             let texts: Vec<&str> = cells.iter().map(|cell| cell.text(file)).collect();
             assert_eq!(texts, expected, "{file:?}");
         }
@@ -252,7 +225,7 @@ mod tests {
             ),
             ("10\u{a0}km", "10\u{a0}km"),
         ] {
-            assert_eq!(row(file, 0, '\t', 1)[0].text(file), expected);
+            assert_eq!(row(file, 0, '\t')[0].text(file), expected);
         }
     }
 }

@@ -1,35 +1,36 @@
 //! Reads the sheets of a workbook of Excel.
 
+use crate::package::{Package, ReadError, parse};
 use crate::shown::{Sheet, ShownCell, link_note, marks_note, merged_note, no_result};
-use calamine::{CellType, Data, Reader, SheetVisible, Style, Xlsx};
+use calamine::{CellType, Data, Reader, SheetType, SheetVisible, Style, Xlsx, XlsxError};
 use diagnostic::Note;
 use num_format::Locale;
 use roxmltree::{Document, Node};
 use ssfmt::ast::{DatePart, FormatPart};
 use ssfmt::{DateSystem, FormatOptions, NumberFormat};
 use std::collections::BTreeSet;
-use std::io::{Cursor, Read};
-use zip::ZipArchive;
+use std::io::Cursor;
 
 /// How dates are shown that every computer shows in its own way.
 const DATE: &str = "yyyy-mm-dd";
-/// The numbers of the formats for such dates, with what is shown instead.
-const REGIONAL: [(u32, &str); 5] = [
-    (14, DATE),
-    (15, DATE),
-    (16, DATE),
-    (17, "yyyy-mm"),
-    (22, "yyyy-mm-dd hh:mm"),
-];
 /// The part of a format's number that says its language, and what it is for English.
 const LANGUAGE_BITS: u32 = 0x3ff;
 const ENGLISH: u32 = 9;
 
-/// The sheets of a workbook in their order, as Excel shows them to people who speak `language`;
-/// `None` if the file is none.
-pub fn sheets(bytes: &[u8], language: &str) -> Option<Vec<Sheet>> {
-    let mut book = Xlsx::new(Cursor::new(bytes)).ok()?;
-    let mut files = ZipArchive::new(Cursor::new(bytes)).ok()?;
+/// The sheets of a workbook in their order, as Excel shows them to people who speak `language`.
+pub fn sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
+    let mut package = Package::open(bytes)?;
+    let book = Xlsx::new(Cursor::new(bytes));
+    let has_sheets = book.as_ref().is_ok_and(|it| !it.sheet_names().is_empty());
+    if !has_sheets && package.find("xl/workbook.xml").is_none() {
+        return Err(ReadError::OtherFormat);
+    }
+
+    // The library skips much of what is wrong, so we parse the files ourselves, too.
+    let paths = package.sheets()?;
+    let marked = marked_in_shared_files(&mut package)?;
+    let mut book = book.map_err(|error| ReadError::Damaged(error.to_string()))?;
+
     let dates = if book.has_1904_epoch() {
         DateSystem::Date1904
     } else {
@@ -38,31 +39,46 @@ pub fn sheets(bytes: &[u8], language: &str) -> Option<Vec<Sheet>> {
     let reader = Country::of(language, dates);
 
     let mut sheets = Vec::new();
-    for about in book.sheets_metadata().to_vec() {
+    for (nth, about) in book.sheets_metadata().to_vec().into_iter().enumerate() {
         let mut sheet = Sheet {
-            name: about.name,
+            name: about.name.clone(),
             is_hidden: about.visible != SheetVisible::Visible,
             ..Sheet::default()
         };
-        fill(&mut sheet, &mut book, &reader);
-        complete(&mut sheet, &mut files);
+        if about.typ == SheetType::WorkSheet {
+            let damaged = |problem: String| {
+                ReadError::Damaged(format!("the sheet `{}` {problem}", about.name))
+            };
+            let (_, path) = paths.get(nth).ok_or_else(|| damaged("is missing".into()))?;
+            let text = package.text(path)?;
+            let document = parse(path, &text)?;
+
+            fill(&mut sheet, &mut book, &reader)
+                .map_err(|error| damaged(format!("is damaged ({error})")))?;
+            add_hidden(&mut sheet, &document);
+            add_mark_notes(&mut sheet, &document, &marked);
+        }
         sheets.push(sheet);
     }
-    Some(sheets)
+    Ok(sheets)
 }
 
-/// Adds the cells of a sheet. There are none if it is a chart, or cannot be read.
-fn fill(sheet: &mut Sheet, book: &mut Xlsx<Cursor<&[u8]>>, reader: &Country) {
-    let values = book.worksheet_range(&sheet.name).unwrap_or_default();
+/// Adds the cells of a sheet.
+fn fill(
+    sheet: &mut Sheet,
+    book: &mut Xlsx<Cursor<&[u8]>>,
+    reader: &Country,
+) -> Result<(), XlsxError> {
+    let values = book.worksheet_range(&sheet.name)?;
+    let styles = book.worksheet_style(&sheet.name)?;
+    // Formulas, links and merged cells only lead to warnings.
     let formulas = book.worksheet_formula(&sheet.name).unwrap_or_default();
-    let styles = book.worksheet_style(&sheet.name).ok();
     let links = book
         .hyperlinks_by_sheet_name(&sheet.name)
         .unwrap_or_default();
 
     for (at, value) in placed(&values) {
-        let style = styles.as_ref().and_then(|styles| styles.get(at));
-        let mut cell = shown(value, style, reader);
+        let mut cell = shown(value, styles.get(at), reader);
         let link = links.iter().find(|link| link.contains(at.0, at.1));
         if let Some(address) = link.and_then(|link| link.target.as_ref()) {
             cell.note = cell.note.or_else(|| link_note(&cell.text, address));
@@ -87,6 +103,7 @@ fn fill(sheet: &mut Sheet, book: &mut Xlsx<Cursor<&[u8]>>, reader: &Country) {
             ..ShownCell::default()
         });
     }
+    Ok(())
 }
 
 /// The cells of a range that are not empty, with their rows and columns in the sheet.
@@ -100,6 +117,8 @@ fn placed<T: CellType>(range: &calamine::Range<T>) -> impl Iterator<Item = ((u32
 fn shown(value: &Data, style: Option<&Style>, reader: &Country) -> ShownCell {
     let format = style.and_then(|style| style.number_format.as_ref());
     let (code, id) = match format {
+        // The standard, and so the library, leaves out the colon.
+        Some(format) if format.format_code == "mmss.0" => ("mm:ss.0", None),
         Some(format) => (format.format_code.as_str(), format.format_id),
         None => ("General", None),
     };
@@ -117,17 +136,20 @@ fn shown(value: &Data, style: Option<&Style>, reader: &Country) -> ShownCell {
         }
     };
 
-    let regional = REGIONAL.iter().find(|(regional, _)| Some(*regional) == id);
+    let regional = id.and_then(|id| regional(id, code, number));
     let is_regional = regional.is_some() || format.as_ref().is_some_and(|it| reader.renames(it));
     let format = if is_regional {
-        NumberFormat::parse(regional.map_or(DATE, |(_, code)| code)).ok()
+        NumberFormat::parse(regional.unwrap_or(DATE)).ok()
     } else {
         format
     };
 
     let text = match format {
         Some(format) if format.is_date_format() => format.format(number, &reader.options),
-        Some(format) => reader.separated(&format.format(number, &reader.options)),
+        Some(format) if code == "General" => {
+            reader.separated(&format.format(number, &reader.options))
+        }
+        Some(format) => reader.separated(&format.format(past_tie(number), &reader.options)),
         None => number.to_string(),
     };
     // A format may add spaces, to align numbers below each other.
@@ -140,12 +162,39 @@ fn shown(value: &Data, style: Option<&Style>, reader: &Country) -> ShownCell {
     }
 }
 
+/// What we show instead of a built-in format that every country shows in its own way.
+fn regional(id: u32, code: &str, number: f64) -> Option<&'static str> {
+    Some(match id {
+        14..=16 => DATE,
+        17 => "yyyy-mm",
+        22 => "yyyy-mm-dd hh:mm",
+        // The others are East Asian and Thai, unless the workbook defines them itself.
+        _ if code != "General" => return None,
+        32 | 75 => "hh:mm",
+        33 | 76 => "hh:mm:ss",
+        // These are times in China, and dates in Japan and Korea.
+        34 | 35 | 52 | 53 | 55 | 56 if number < 1.0 => "hh:mm:ss",
+        27..=36 | 50..=58 | 71..=74 | 81 => DATE,
+        _ => return None,
+    })
+}
+
+/// A number that rounds as its decimal digits do. In binary, 1.005 is a little less than that, but
+/// spreadsheets round it to 1.01.
+fn past_tie(number: f64) -> f64 {
+    if number.fract() != 0.0 && number.to_string().ends_with('5') {
+        number * (1.0 + 2.0 * f64::EPSILON)
+    } else {
+        number
+    }
+}
+
 /// What Excel shows of a value that is no number: `"Dr. "@` adds a word to a text, and `;;;` hides
 /// it.
 fn text_in(format: Option<&NumberFormat>, value: &Data) -> String {
     let text = match value {
         Data::Bool(is_true) => return is_true.to_string().to_uppercase(),
-        value => value.to_string().replace("_x000D_", ""),
+        value => value.to_string(),
     };
     // Excel ends lines like Windows.
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
@@ -248,43 +297,73 @@ fn is_name(part: &FormatPart) -> bool {
     )
 }
 
-/// Adds what the library does not say about a sheet: which rows and columns are hidden, and which
-/// texts have marks that a slide would lose.
-fn complete(sheet: &mut Sheet, files: &mut ZipArchive<Cursor<&[u8]>>) -> Option<()> {
-    let path = path_of(&sheet.name, files)?;
-    let text = part(files, &path)?;
-    let document = Document::parse(&text).ok()?;
-    for node in document.descendants() {
-        let number = |name| node.attribute(name)?.parse::<u32>().ok();
-        if !matches!(node.attribute("hidden"), Some("1" | "true")) {
-            continue;
-        }
-
-        match node.tag_name().name() {
-            "row" => {
-                let row = number("r").unwrap_or_default();
-                sheet.hidden_rows.push(row.saturating_sub(1)..row);
-            }
-            "col" => {
-                let first = number("min").unwrap_or_default().saturating_sub(1);
-                sheet
-                    .hidden_columns
-                    .push(first..number("max").unwrap_or_default());
-            }
-            _ => {}
+/// Adds which rows and columns are hidden, which the library does not say.
+fn add_hidden(sheet: &mut Sheet, document: &Document<'_>) {
+    for (number, row) in rows(document) {
+        if is_hidden(row, "ht", "customHeight") {
+            sheet.hidden_rows.push(number.saturating_sub(1)..number);
         }
     }
 
-    let shared = part(files, "xl/sharedStrings.xml").unwrap_or_default();
-    let shared = Document::parse(&shared).ok();
-    let texts: BTreeSet<String> = shared.iter().chain([&document]).flat_map(marked).collect();
+    let nodes = document.descendants();
+    for column in nodes.filter(|node| node.tag_name().name() == "col") {
+        if is_hidden(column, "width", "customWidth") {
+            let [first, last] =
+                ["min", "max"].map(|name| number::<u32>(column, name).unwrap_or_default());
+            sheet.hidden_columns.push(first.saturating_sub(1)..last);
+        }
+    }
+}
 
+/// Whether a row or a column is hidden, or has been given the size 0.
+fn is_hidden(node: Node<'_, '_>, size: &str, is_custom: &str) -> bool {
+    let is_set = |name| matches!(node.attribute(name).map(str::trim), Some("1" | "true"));
+    is_set("hidden") || is_set(is_custom) && number(node, size) == Some(0.0)
+}
+
+fn number<T: std::str::FromStr>(node: Node<'_, '_>, name: &str) -> Option<T> {
+    node.attribute(name)?.trim().parse().ok()
+}
+
+/// The elements of the rows of a sheet, with their numbers, from 1. A row need not say its number.
+pub fn rows<'a, 'i>(document: &'a Document<'i>) -> Vec<(u32, Node<'a, 'i>)> {
+    let parts = document.root_element().children();
+    let data = parts.filter(|node| node.tag_name().name() == "sheetData");
+
+    let mut rows = Vec::new();
+    let mut last = 0_u32;
+    for row in data.flat_map(|data| data.children()) {
+        if row.tag_name().name() == "row" {
+            last = number(row, "r").unwrap_or(last.saturating_add(1));
+            rows.push((last, row));
+        }
+    }
+    rows
+}
+
+/// Parses the texts and the styles that all sheets share, and returns the texts with marks.
+fn marked_in_shared_files(package: &mut Package<'_>) -> Result<BTreeSet<String>, ReadError> {
+    let is_shared = |path: &String| {
+        let name = path.rsplit(['/', '\\']).next().unwrap_or_default();
+        ["sharedstrings.xml", "styles.xml"].contains(&name.to_lowercase().as_str())
+    };
+    let paths: Vec<String> = package.paths().filter(is_shared).collect();
+
+    let mut texts = BTreeSet::new();
+    for path in paths {
+        texts.extend(marked(&parse(&path, &package.text(&path)?)?));
+    }
+    Ok(texts)
+}
+
+/// Adds a note to the cells whose texts have marks that a slide would lose.
+fn add_mark_notes(sheet: &mut Sheet, document: &Document<'_>, shared: &BTreeSet<String>) {
+    let own: BTreeSet<String> = marked(document).collect();
     for cell in sheet.cells.values_mut() {
-        if texts.contains(&cell.text) {
+        if shared.contains(&cell.text) || own.contains(&cell.text) {
             cell.note = Some(marks_note());
         }
     }
-    Some(())
 }
 
 /// The texts that have raised, lowered or crossed-out letters.
@@ -304,34 +383,4 @@ fn marked<'a>(document: &'a Document<'_>) -> impl Iterator<Item = String> + 'a {
 
 fn is_mark(node: Node<'_, '_>) -> bool {
     matches!(node.tag_name().name(), "vertAlign" | "strike")
-}
-
-/// The file of the sheet with this name.
-pub fn path_of(name: &str, files: &mut ZipArchive<Cursor<&[u8]>>) -> Option<String> {
-    let book = part(files, "xl/workbook.xml")?;
-    let links = part(files, "xl/_rels/workbook.xml.rels")?;
-    let (book, links) = (Document::parse(&book).ok()?, Document::parse(&links).ok()?);
-
-    let mut sheets = book
-        .descendants()
-        .filter(|node| node.tag_name().name() == "sheet");
-    let sheet = sheets.find(|sheet| sheet.attribute("name") == Some(name))?;
-
-    let mut about = sheet.attributes();
-    let id = about.find(|it| it.name() == "id" && it.namespace().is_some())?;
-    let mut links = links.descendants();
-    let link = links.find(|link| link.attribute("Id") == Some(id.value()))?;
-
-    let target = link.attribute("Target")?;
-    Some(match target.strip_prefix('/') {
-        Some(path) => path.to_string(),
-        None => format!("xl/{target}"),
-    })
-}
-
-/// A file of the workbook.
-pub fn part(files: &mut ZipArchive<Cursor<&[u8]>>, name: &str) -> Option<String> {
-    let mut text = String::new();
-    files.by_name(name).ok()?.read_to_string(&mut text).ok()?;
-    Some(text)
 }

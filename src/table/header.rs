@@ -27,6 +27,19 @@ pub struct Header {
     pub readable: bool,
 }
 
+impl Header {
+    /// The requested column at each position, if there is one.
+    pub fn layout(&self, columns: &[Column]) -> Vec<Option<Column>> {
+        let mut layout = vec![None; self.names.len()];
+        for (column, at) in columns.iter().zip(&self.positions) {
+            if let Some(at) = at {
+                layout[*at] = Some(*column);
+            }
+        }
+        layout
+    }
+}
+
 /// A header with all required columns, for messages.
 pub fn line(columns: &[Column]) -> String {
     let names: Vec<String> = columns

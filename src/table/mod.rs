@@ -3,12 +3,15 @@
 //!
 //! Also writes changes into a table. This module knows the formats, but not what the values mean.
 
+pub mod apostrophe;
 pub mod cells;
 pub mod change;
 mod excel;
 pub mod header;
 pub mod keyed;
 mod open_document;
+mod package;
+mod quotation;
 pub mod sheet;
 mod shown;
 pub mod strings;

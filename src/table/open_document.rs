@@ -1,24 +1,19 @@
 //! Reads the sheets of a spreadsheet of LibreOffice, whose file has each cell as it is shown.
 
+use crate::package::{Package, ReadError, parse};
 use crate::shown::{Sheet, ShownCell, link_note, marks_note, merged_note, no_result};
 use roxmltree::{Document, Node};
-use std::io::{Cursor, Read};
-use zip::ZipArchive;
 
 /// The maximum number of equal rows, or of equal cells in a row, that are read. Programs write
 /// empty ones up to the end of the sheet.
 const EQUAL_MAX: u32 = 1_000;
 
-/// The sheets in their order; `None` if the file is no spreadsheet.
-pub fn sheets(bytes: &[u8]) -> Option<Vec<Sheet>> {
-    let mut text = String::new();
-    let mut files = ZipArchive::new(Cursor::new(bytes)).ok()?;
-    files
-        .by_name("content.xml")
-        .ok()?
-        .read_to_string(&mut text)
-        .ok()?;
-    let document = Document::parse(&text).ok()?;
+/// The sheets in their order.
+pub fn sheets(bytes: &[u8]) -> Result<Vec<Sheet>, ReadError> {
+    let mut package = Package::open(bytes)?;
+    let path = package.find("content.xml").ok_or(ReadError::OtherFormat)?;
+    let text = package.text(&path)?;
+    let document = parse(&path, &text)?;
 
     let hiding = styles(&document, |node| {
         attribute(node, "display") == Some("false")
@@ -31,14 +26,15 @@ pub fn sheets(bytes: &[u8]) -> Option<Vec<Sheet>> {
 
     let body = document
         .descendants()
-        .find(|node| is(*node, "spreadsheet"))?;
+        .find(|node| is(*node, "spreadsheet"))
+        .ok_or(ReadError::OtherFormat)?;
     let tables = body.children().filter(|node| is(*node, "table"));
 
     let sheets = tables.map(|table| Sheet {
         is_hidden: attribute(table, "style-name").is_some_and(|style| hiding.contains(&style)),
         ..sheet(table, &marking)
     });
-    Some(sheets.collect())
+    Ok(sheets.collect())
 }
 
 /// The names of the styles with a property like this.
@@ -161,7 +157,11 @@ fn times(node: Node<'_, '_>, name: &str) -> u32 {
         .unwrap_or(1)
 }
 
-/// Whether a row or a column is hidden, or filtered.
+/// Whether a row or a column is hidden, filtered, or in a collapsed group.
 fn is_hidden(node: Node<'_, '_>) -> bool {
     matches!(attribute(node, "visibility"), Some("collapse" | "filter"))
+        || node.ancestors().any(|group| {
+            group.tag_name().name().ends_with("-group")
+                && attribute(group, "display") == Some("false")
+        })
 }

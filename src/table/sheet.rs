@@ -2,6 +2,7 @@
 //!
 //! The text is what the program shows: `99.9%`, not the 0.999 that the file stores.
 
+use crate::package::ReadError;
 use crate::shown::Sheet;
 use crate::{excel, open_document};
 use diagnostic::{Diagnostic, Diagnostics, SheetCell, Source};
@@ -17,18 +18,20 @@ const SHEET: &str = "slides";
 const OLD: &[u8] = b"\xD0\xCF\x11\xE0";
 
 /// Reads a spreadsheet as people see it who speak `language`. Adds mistakes to `diagnostics`;
-/// `None` if it is none.
+/// `None` if it cannot be read completely.
 pub fn read(
     path: &str,
     bytes: &[u8],
     language: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<Arc<Source>> {
-    let Some(sheets) = excel::sheets(bytes, language).or_else(|| open_document::sheets(bytes))
-    else {
-        diagnostics.push(no_spreadsheet(path, bytes));
-        return None;
+    let sheets = match open_document::sheets(bytes) {
+        Err(ReadError::OtherFormat) => excel::sheets(bytes, language),
+        sheets => sheets,
     };
+    let sheets = sheets
+        .map_err(|error| diagnostics.push(unreadable(path, bytes, &error)))
+        .ok()?;
 
     let sheet = chosen(&sheets);
     let source = Arc::new(text(path, sheet));
@@ -76,19 +79,23 @@ fn is_for_slides(sheet: &Sheet) -> bool {
     sheet.name.trim().eq_ignore_ascii_case(SHEET)
 }
 
-/// Says what a file is that is no spreadsheet.
-fn no_spreadsheet(path: &str, bytes: &[u8]) -> Diagnostic {
-    let (message, help) = if bytes.starts_with(OLD) {
-        (
-            "has a password, or is in an old format",
+/// Says why a file cannot be read.
+fn unreadable(path: &str, bytes: &[u8], error: &ReadError) -> Diagnostic {
+    let (message, help) = match error {
+        ReadError::Damaged(reason) => (
+            format!("cannot be read completely: {reason}"),
+            "restore an earlier copy; or save it again with Excel or LibreOffice, and check that \
+             no rows have got lost",
+        ),
+        ReadError::OtherFormat if bytes.starts_with(OLD) => (
+            "has a password, or is in an old format".to_string(),
             "save it without a password, as an Excel workbook (.xlsx)",
-        )
-    } else {
-        (
-            "is not a spreadsheet",
+        ),
+        ReadError::OtherFormat => (
+            "is not a spreadsheet".to_string(),
             "save it again with Excel or LibreOffice; a text file with cells between commas or \
              semicolons is called `slides.csv`",
-        )
+        ),
     };
     let place = Source::new(path, "").place(0..0);
     Diagnostic::mistake(place, format!("`{path}` {message}")).help(help)

@@ -1,8 +1,10 @@
 //! The texts of a deck in another language: a table with a text and its translation in each row.
 
+use crate::change::Change;
 use crate::header::Column;
 use crate::keyed::Placed;
 use crate::tsv::{self, Cell};
+use crate::{apostrophe, cells};
 use diagnostic::report::DRAWN_MAX;
 use diagnostic::{Diagnostic, Diagnostics, Place, Source, short, suggest};
 use std::cell::RefCell;
@@ -47,6 +49,8 @@ pub struct Translation {
     source: Arc<Source>,
     /// The columns of the table in their order.
     columns: Vec<String>,
+    /// What separates the cells of new rows.
+    separator: char,
     /// All texts in the table, with their translations, which may be empty.
     texts: BTreeMap<String, (Placed<String>, Placed<String>)>,
     /// The texts that the deck has asked for.
@@ -84,6 +88,12 @@ impl Translation {
         Translation {
             texts,
             columns: table.columns,
+            // Rows for other tables are pasted into a spreadsheet, which needs tabs.
+            separator: if source.path.ends_with(".tsv") {
+                table.separator
+            } else {
+                '\t'
+            },
             ..Translation::empty(language, source)
         }
     }
@@ -97,6 +107,7 @@ impl Translation {
                 .iter()
                 .map(|column| column.name.to_string())
                 .collect(),
+            separator: '\t',
             texts: BTreeMap::new(),
             asked: RefCell::default(),
             missing: RefCell::default(),
@@ -228,26 +239,22 @@ impl Translation {
 
     /// A row for a text, to which somebody can add the translation. `slide` says where it is.
     pub fn row(&self, text: &str, slide: &str) -> String {
-        self.columns
-            .iter()
-            .map(
-                |column| match column.split(':').next().unwrap_or_default().trim() {
-                    "text" if text.contains(['\t', '\n', '"']) => {
-                        format!("\"{}\"", text.replace('"', "\"\""))
-                    }
-                    "text" => text.to_string(),
-                    "slide" => slide.to_string(),
-                    _ => String::new(),
-                },
-            )
-            .collect::<Vec<String>>()
-            .join("\t")
-            + "\n"
+        let text = apostrophe::protect(text);
+        let cell = |column: &String| match column.split(':').next().unwrap_or_default().trim() {
+            "text" if text.contains([self.separator, '\n', '"']) => {
+                format!("\"{}\"", text.replace('"', "\"\""))
+            }
+            "text" => text.to_string(),
+            "slide" => slide.to_string(),
+            _ => String::new(),
+        };
+        let cells: Vec<String> = self.columns.iter().map(cell).collect();
+        cells.join(&self.separator.to_string()) + "\n"
     }
 }
 
-/// The row of a table that has the translation of a text, or room for it.
-pub fn row_of(source: &Arc<Source>, text: &str) -> Option<usize> {
+/// The change that gives a text this translation: in its row, or in a new one at the end.
+pub fn change(source: &Arc<Source>, text: &str, translation: &str) -> Change {
     let table = tsv::read(source, COLUMNS, &mut Diagnostics::new());
     let cell = |nth: usize, column| {
         let cell = table.cell(&table.rows[nth], column);
@@ -257,16 +264,28 @@ pub fn row_of(source: &Arc<Source>, text: &str) -> Option<usize> {
     let rows = 0..table.rows.len();
     let rows: Vec<usize> = rows.filter(|nth| cell(*nth, 1) == key(text)).collect();
     let filled = rows.iter().rfind(|nth| !cell(**nth, 2).is_empty());
-    filled.or(rows.first()).copied()
+    match filled.or(rows.first()) {
+        Some(row) => Change::Cell {
+            row: *row,
+            column: "translation".to_string(),
+            text: translation.to_string(),
+        },
+        None => Change::Insert {
+            at: table.rows.len(),
+            cells: vec![
+                ("text".to_string(), text.to_string()),
+                ("translation".to_string(), translation.to_string()),
+            ],
+        },
+    }
 }
 
-/// A text as it is looked up: spaces around it and at the end of lines make no difference.
+/// A text as it is looked up. Spaces around it and at the end of lines make no difference, and
+/// neither does the way in which a table writes line breaks, tabs and spaces.
 fn key(text: &str) -> String {
-    text.trim()
-        .lines()
-        .map(str::trim_end)
-        .collect::<Vec<_>>()
-        .join("\n")
+    let text = cells::breakable(text).replace("<br>", "\n");
+    let lines: Vec<&str> = text.trim().lines().map(str::trim_end).collect();
+    lines.join("\n").replace('\t', " ")
 }
 
 /// Whether there is anything to translate in a text, besides values in braces.

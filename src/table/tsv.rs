@@ -5,6 +5,7 @@
 
 use crate::cells::{self, WrittenCell};
 use crate::header::{self, Column, Header};
+use crate::quotation;
 use diagnostic::reader::{self, Reader};
 use diagnostic::{Diagnostic, Diagnostics, Place, Source, counted};
 use std::ops::Range;
@@ -28,6 +29,8 @@ pub struct Table {
     pub(crate) separator: char,
     /// Where its header begins.
     pub(crate) start: usize,
+    /// The requested column at each position of the header.
+    pub(crate) layout: Vec<Option<Column>>,
 }
 
 /// One row of a table.
@@ -97,12 +100,27 @@ impl Table {
 
     /// All cells of the row that begins at `start`, also those in columns that nobody requested.
     pub(crate) fn written(&self, start: usize) -> Vec<WrittenCell> {
-        let n_columns = if start == self.start {
-            usize::MAX
+        if !self.source.cells.is_empty() {
+            return cells::row_of_sheet(&self.source, start);
+        }
+
+        let file = &self.source.text;
+        let cells = cells::row(file, start, self.separator);
+        let is_several_rows = self.ambiguous(&cells).is_some_and(|row| {
+            cells.len() != self.layout.len() || quotation::is_several_rows(row, &self.layout)
+        });
+        if is_several_rows && start != self.start {
+            cells::unquoted(file, start, self.separator)
         } else {
-            self.columns.len()
-        };
-        written(&self.source, start, self.separator, n_columns)
+            cells
+        }
+    }
+
+    /// The text of a row, if each of its lines could also be a row of its own.
+    fn ambiguous(&self, cells: &[WrittenCell]) -> Option<&str> {
+        let row = &self.source.text[cells[0].range.start..cells[cells.len() - 1].range.end];
+        let has_tabs = self.separator == '\t' && self.source.cells.is_empty();
+        (has_tabs && quotation::is_ambiguous(row, self.layout.len())).then_some(row)
     }
 
     /// The cell of `row` in the `nth` requested column; `None` if the table does not have that
@@ -120,15 +138,6 @@ impl Table {
 /// Reads a table. Leaves out rows that do not match the header. Adds mistakes to `diagnostics`.
 pub fn read(source: &Arc<Source>, columns: &[Column], diagnostics: &mut Diagnostics) -> Table {
     reader::read(source, diagnostics, |reader| table(reader, columns))
-}
-
-/// The cells of the row that begins at `start`.
-fn written(source: &Source, start: usize, separator: char, n_columns: usize) -> Vec<WrittenCell> {
-    if source.cells.is_empty() {
-        cells::row(&source.text, start, separator, n_columns)
-    } else {
-        cells::row_of_sheet(source, start)
-    }
 }
 
 /// The rows of a file.
@@ -151,20 +160,17 @@ fn table(reader: &Reader, columns: &[Column]) -> Table {
         rows: Vec::new(),
         separator,
         start: next,
+        layout: Vec::new(),
     };
 
     while next < file.len() {
-        let n_columns = header
-            .as_ref()
-            .map_or(usize::MAX, |header| header.names.len());
-        let cells = written(&reader.source, next, separator, n_columns);
+        let cells = table.written(next);
         next = cells[cells.len() - 1].range.end + 1;
 
         if let Some(header) = &header {
             tell_changed(reader, header, &cells);
         }
-        if cells.iter().all(|cell| cell.is_blank(file)) || separator == '|' && is_line(file, &cells)
-        {
+        if is_left_out(reader, separator, &cells) {
             continue;
         }
 
@@ -172,6 +178,7 @@ fn table(reader: &Reader, columns: &[Column]) -> Table {
             header = header::read(reader, &cells, separator, columns);
             let Some(header) = &header else { return table };
             table.columns.clone_from(&header.names);
+            table.layout = header.layout(columns);
             table.start = cells[0].range.start;
             continue;
         };
@@ -188,6 +195,7 @@ fn table(reader: &Reader, columns: &[Column]) -> Table {
             break;
         }
 
+        warn_if_ambiguous(reader, &table, &cells);
         nameless = nameless.or_else(|| unnamed(file, header, &cells));
         if !is_sheet && has_no_tabs(file, header, &cells) {
             untabbed.push(cells[0].range.clone());
@@ -208,6 +216,45 @@ fn table(reader: &Reader, columns: &[Column]) -> Table {
         tell_empty(reader, header.as_ref(), columns);
     }
     table
+}
+
+/// Whether a row is only there for the layout. Warns about the backticks of a code fence, which are
+/// copied with a table from a chat or a Markdown file.
+fn is_left_out(reader: &Reader, separator: char, cells: &[WrittenCell]) -> bool {
+    let file = &reader.source.text;
+    let mut filled = cells.iter().filter(|cell| !cell.is_blank(file));
+    let Some(first) = filled.next() else {
+        return true;
+    };
+
+    if is_fence(first.text(file)) && filled.next().is_none() && cells[0].range == first.range {
+        let message = "this code fence is not a row of the table, so it is left out";
+        let place = reader.place(first.range.clone());
+        reader.warning(&place, message, "remove the fences around the table");
+        return true;
+    }
+    separator == '|' && is_line(file, cells)
+}
+
+/// Whether a text begins or ends a block of code in Markdown. It may name a language.
+fn is_fence(text: &str) -> bool {
+    let text = text.trim();
+    let language = text.trim_start_matches(['`', '~']);
+    text.len() - language.len() >= 3 && language.bytes().all(|byte| byte.is_ascii_lowercase())
+}
+
+/// Warns about a quoted cell whose lines could also be rows.
+fn warn_if_ambiguous(reader: &Reader, table: &Table, cells: &[WrittenCell]) {
+    let file = &reader.source.text;
+    if table.ambiguous(cells).is_some()
+        && let Some(cell) = cells.iter().find(|cell| cell.text(file).contains('\n'))
+    {
+        let message = "the lines between these quotes look like rows, but are read as one cell";
+        let help = "if they are one cell, replace its tabs with spaces; if they are rows, write \
+                    the quotes as “ and ”";
+        let quote = reader.place(cell.range.start..cell.range.start + 1);
+        reader.warning(&quote, message, help);
+    }
 }
 
 /// Whether a row consists of dashes. In Markdown, there is one below the header.

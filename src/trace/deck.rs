@@ -1,6 +1,7 @@
 //! Turns moments into the files of a deck: one slide and one picture for each.
 
 use crate::protocol::show::with_dashes;
+use crate::table::apostrophe;
 use crate::trace::message::Message;
 use crate::trace::moment::Moment;
 use crate::trace::names::without_control;
@@ -305,7 +306,7 @@ impl Story<'_> {
 
             let headline = &row.wording.headline;
             let cells = [&row.scene, &row.title, headline, caption.trim(), &more];
-            table.push(cells.map(without_control));
+            table.push(cells.map(|cell| apostrophe::protect(&without_control(cell)).into_owned()));
         }
 
         let mut writer = csv::WriterBuilder::new()

@@ -4,6 +4,9 @@
 //! ways to write a text, and none is right for every table. So whatever has been written is read
 //! again, and the first way counts after which the table says exactly what it should.
 
+mod dependents;
+mod excel_table;
+mod formula;
 mod shift;
 mod text;
 mod workbook;
@@ -36,6 +39,11 @@ pub enum Change {
     },
     /// A row is removed.
     Remove {
+        /// The row.
+        row: usize,
+    },
+    /// A row is no longer hidden by its spreadsheet.
+    Unhide {
         /// The row.
         row: usize,
     },
@@ -165,7 +173,10 @@ impl Task<'_> {
         let named: Vec<(String, String)> = match self.change {
             Change::Cell { column, text, .. } => vec![(column.clone(), text.clone())],
             Change::Insert { cells, .. } => cells.clone(),
-            Change::Move { .. } | Change::Remove { .. } | Change::Rename { .. } => Vec::new(),
+            Change::Move { .. }
+            | Change::Remove { .. }
+            | Change::Unhide { .. }
+            | Change::Rename { .. } => Vec::new(),
         };
 
         let mut cells = Vec::new();
@@ -184,6 +195,8 @@ struct Content {
     columns: Vec<String>,
     /// The texts of its rows, without empty ones at the end.
     rows: Vec<Vec<String>>,
+    /// For each row, whether a spreadsheet hides it.
+    hidden: Vec<bool>,
 }
 
 impl Content {
@@ -209,6 +222,7 @@ impl Content {
         Content {
             columns: shortened(names.map(ToString::to_string).collect()),
             rows,
+            hidden: table.rows.iter().map(|row| row.is_hidden).collect(),
         }
     }
 
@@ -222,14 +236,19 @@ impl Content {
                 self.rows.get(*row.max(to))?;
                 let moved = after.rows.remove(*row);
                 after.rows.insert(*to, moved);
+                let is_hidden = after.hidden.remove(*row);
+                after.hidden.insert(*to, is_hidden);
             }
             Change::Remove { row } => {
                 self.rows.get(*row)?;
                 after.rows.remove(*row);
+                after.hidden.remove(*row);
             }
+            Change::Unhide { row } => *after.hidden.get_mut(*row)? = false,
             Change::Insert { at, cells } => {
                 self.rows.get(..*at)?;
                 after.rows.insert(*at, Vec::new());
+                after.hidden.insert(*at, false);
                 for (column, text) in cells {
                     after.write(*at, column, text)?;
                 }
@@ -368,7 +387,10 @@ fn texts(change: &Change) -> impl Iterator<Item = &String> {
     let (cell, cells) = match change {
         Change::Cell { text, .. } => (Some(text), &[][..]),
         Change::Insert { cells, .. } => (None, &cells[..]),
-        Change::Move { .. } | Change::Remove { .. } | Change::Rename { .. } => (None, &[][..]),
+        Change::Move { .. }
+        | Change::Remove { .. }
+        | Change::Unhide { .. }
+        | Change::Rename { .. } => (None, &[][..]),
     };
     cell.into_iter().chain(cells.iter().map(|(_, text)| text))
 }
@@ -383,7 +405,10 @@ fn with_texts(change: &Change, write: impl Fn(&str) -> String) -> Change {
                 *text = write(text);
             }
         }
-        Change::Move { .. } | Change::Remove { .. } | Change::Rename { .. } => {}
+        Change::Move { .. }
+        | Change::Remove { .. }
+        | Change::Unhide { .. }
+        | Change::Rename { .. } => {}
     }
     change
 }
@@ -528,6 +553,7 @@ mod tests {
                 }
             }
             Change::Insert { at, .. } => Change::Remove { row: at },
+            Change::Unhide { .. } => unreachable!("no row is hidden"),
             Change::Rename { column, name } => Change::Rename {
                 column: name,
                 name: column,

@@ -1,7 +1,10 @@
 //! Gives the rows of a sheet of Excel other numbers, and all references to them.
 
-use super::xml::{self, Edits, attribute, children, edited};
+use super::formula::{self, Area, ROWS_MAX, Reference};
+use super::xml::{self, Edits, attribute, children, edited, escaped};
+use crate::excel::rows;
 use roxmltree::{Document, Node};
+use std::ops::Range;
 
 /// How the rows of a sheet move. They are counted from 1, as in its file.
 #[derive(Clone, Copy, Debug)]
@@ -12,7 +15,12 @@ pub enum Shift {
     Remove(u32),
     /// There is a new row.
     Insert(u32),
+    /// There is a new last row, which joins the ranges that end right above it.
+    Append(u32),
 }
+
+/// The elements whose text is a formula: in conditional formats, validations, names and charts.
+const FORMULAS: [&str; 5] = ["formula", "formula1", "formula2", "f", "definedName"];
 
 impl Shift {
     /// Where a row is afterwards; `None` if it is removed.
@@ -23,7 +31,7 @@ impl Shift {
             Shift::Move { from, to } if from < row && row <= to => Some(row - 1),
             Shift::Move { from, to } if to <= row && row < from => Some(row + 1),
             Shift::Remove(removed) if row > removed => Some(row - 1),
-            Shift::Insert(new) if row >= new => Some(row + 1),
+            Shift::Insert(new) | Shift::Append(new) if row >= new => Some(row + 1),
             _ => Some(row),
         }
     }
@@ -45,7 +53,39 @@ impl Shift {
                 first + u32::from(new <= first),
                 last + u32::from(new <= last),
             ),
+            Shift::Append(new) => (
+                first + u32::from(new <= first),
+                last + u32::from(new <= last + 1),
+            ),
         })
+    }
+
+    /// Where an area is afterwards; `None` if nothing is left of it.
+    fn area(self, mut area: Area) -> Option<Area> {
+        let (top, bottom) = area.rows().into_inner();
+        // Whole columns have no rows, or all of them.
+        if let (Some(first), Some(last)) = (&mut area.first.row, &mut area.last.row) {
+            let (top, end) = self.rows(top, bottom)?;
+            first.number = top.min(ROWS_MAX);
+            last.number = if bottom == ROWS_MAX { bottom } else { end };
+        }
+        Some(area)
+    }
+
+    /// The same for an area in the formula for some cells, whose first row moves `down`. Without
+    /// `$`, a row is relative to each of these cells, and so it keeps its distance.
+    fn area_in_rule(self, area: Area, down: i64) -> Option<Area> {
+        let rows = [area.first.row, area.last.row];
+        if rows.iter().flatten().all(|row| row.is_absolute) {
+            return self.area(area);
+        }
+
+        let mut area = area.copied(down, 0);
+        let rows = [&mut area.first.row, &mut area.last.row];
+        for row in rows.into_iter().flatten().filter(|row| row.is_absolute) {
+            row.number = self.row(row.number).unwrap_or(row.number).min(ROWS_MAX);
+        }
+        Some(area)
     }
 
     /// References such as `B2` and `A1:D9 F3`; `None` if nothing is left of them.
@@ -58,17 +98,14 @@ impl Shift {
     }
 
     fn reference(self, text: &str) -> Option<String> {
-        let (first, last) = text.split_once(':').unwrap_or((text, text));
-        let (Some((left, top)), Some((right, bottom))) = (split(first), split(last)) else {
-            // Whole columns, such as `A:F`.
+        let Some(old) = Area::parse(text) else {
             return Some(text.to_string());
         };
-
-        let (top, bottom) = self.rows(top, bottom)?;
-        Some(if text.contains(':') {
-            format!("{left}{top}:{right}{bottom}")
+        let new = self.area(old)?;
+        Some(if new == old {
+            text.to_string()
         } else {
-            format!("{left}{top}")
+            new.to_string()
         })
     }
 }
@@ -79,18 +116,17 @@ fn split(reference: &str) -> Option<(&str, u32)> {
     Some((column, reference[column.len()..].parse().ok()?))
 }
 
-/// The elements of the rows of a sheet, with their numbers.
-pub fn rows<'a, 'i>(document: &'a Document<'i>) -> Vec<(u32, Node<'a, 'i>)> {
-    let mut rows = Vec::new();
-    let mut number = 0;
-    for data in children(document.root_element(), "sheetData") {
-        for row in children(data, "row") {
-            let told = row.attribute("r").and_then(|it| it.parse().ok());
-            number = told.unwrap_or(number + 1);
-            rows.push((number, row));
-        }
+/// The cells of a row, each with its column, from 0.
+pub fn cells<'a, 'i>(row: Node<'a, 'i>) -> Vec<(u32, Node<'a, 'i>)> {
+    let mut cells = Vec::new();
+    let mut next = 0;
+    for cell in children(row, "c") {
+        let area = cell.attribute("r").and_then(Area::parse);
+        let column = area.map_or(next, |area| area.columns().start() - 1);
+        cells.push((column, cell));
+        next = column + 1;
     }
-    rows
+    cells
 }
 
 /// A sheet whose rows have moved. A new one is empty.
@@ -98,7 +134,7 @@ pub fn rows<'a, 'i>(document: &'a Document<'i>) -> Vec<(u32, Node<'a, 'i>)> {
 /// # Errors
 ///
 /// If a cell covers some of the rows that change places.
-pub fn sheet(text: &str, shift: Shift) -> Result<String, String> {
+pub fn sheet(text: &str, sheet: &str, shift: Shift) -> Result<String, String> {
     let document = Document::parse(text).map_err(|error| error.to_string())?;
     let rows = rows(&document);
     let (Some((_, first)), Some((_, last))) = (rows.first(), rows.last()) else {
@@ -120,13 +156,13 @@ pub fn sheet(text: &str, shift: Shift) -> Result<String, String> {
             moved.push((to, edited(text, row.range(), edits)));
         }
     }
-    if let Shift::Insert(new) = shift {
+    if let Shift::Insert(new) | Shift::Append(new) = shift {
         let tag = name(text, *first);
         moved.push((new, format!("<{tag} r=\"{new}\"></{tag}>")));
     }
     moved.sort_by_key(|row| row.0);
 
-    let mut edits = references(&document, shift);
+    let mut edits = references(&document, sheet, shift);
     edits.retain(|(range, _)| !data.contains(&range.start));
     edits.push((data, moved.into_iter().map(|row| row.1).collect()));
     Ok(edited(text, 0..text.len(), edits))
@@ -160,35 +196,129 @@ pub fn name<'t>(text: &'t str, node: Node<'_, '_>) -> &'t str {
 }
 
 /// A file that belongs to a sheet whose rows have moved, such as its comments.
-pub fn part(text: &str, shift: Shift) -> String {
+pub fn part(text: &str, sheet: &str, shift: Shift) -> String {
     let Ok(document) = Document::parse(text) else {
         return text.to_string();
     };
-    edited(text, 0..text.len(), references(&document, shift))
+    edited(text, 0..text.len(), references(&document, sheet, shift))
 }
 
-/// Corrects all references of a file. What is about a row that is gone goes, too.
-fn references(document: &Document<'_>, shift: Shift) -> Edits {
+/// Any other file of the workbook. Its named ranges, print areas and charts may refer to `sheet`.
+pub fn other(text: &str, sheet: &str, shift: Shift) -> String {
+    let Ok(document) = Document::parse(text) else {
+        return text.to_string();
+    };
+    let edits = document.descendants().filter_map(|node| {
+        formula(node, |name, area| {
+            if name.is_some_and(|name| name.to_lowercase() == sheet.to_lowercase()) {
+                shift.area_in_rule(area, 0)
+            } else {
+                Some(area)
+            }
+        })
+    });
+    edited(text, 0..text.len(), edits.collect())
+}
+
+/// Corrects all references of a file of `sheet`. What is about a row that is gone goes, too.
+fn references(document: &Document<'_>, sheet: &str, shift: Shift) -> Edits {
     let mut edits = Edits::new();
     let mut gone = Vec::new();
     for node in document.descendants() {
-        // Where somebody has clicked last does not matter.
-        if node.tag_name().name() == "selection" {
+        edits.extend(rule(node, sheet, shift));
+
+        let Some((range, old)) = cells_of(node) else {
             continue;
-        }
-        for name in ["ref", "sqref"] {
-            let Some(old) = node.attribute(name) else {
+        };
+        let is_table = node.ancestors().any(|it| it.tag_name().name() == "table");
+        let new = match (node.tag_name().name(), shift) {
+            // Where somebody has clicked last does not matter.
+            ("selection", _) => continue,
+            ("mergeCell" | "hyperlink", Shift::Append(new)) => Shift::Insert(new).references(old),
+            // Excel repairs a table that has no row below its header.
+            ("table" | "autoFilter", Shift::Remove(row)) if is_table && is_only_row(old, row) => {
                 continue;
-            };
-            match shift.references(old) {
-                Some(new) if new != old => edits.extend(attribute(node, name, &new)),
-                Some(_) => {}
-                None => gone.push(node),
+            }
+            _ => shift.references(old),
+        };
+        match new {
+            Some(new) if new != old => edits.push((range, new)),
+            Some(_) => {}
+            None => gone.push(node),
+        }
+    }
+
+    let removals = xml::without(&gone);
+    edits.retain(|(range, _)| !removals.iter().any(|(gone, _)| gone.contains(&range.start)));
+    edits.extend(removals);
+    edits
+}
+
+/// The cells that an element is about, and where it says so.
+fn cells_of<'a>(node: Node<'a, '_>) -> Option<(Range<usize>, &'a str)> {
+    if let Some(it) = node.attribute_node("ref").or(node.attribute_node("sqref")) {
+        return Some((it.range_value(), it.value()));
+    }
+    // Newer kinds of rules have an element instead.
+    let text = children(node, "sqref").next()?.first_child()?;
+    Some((text.range(), text.text()?))
+}
+
+/// Whether this is the only row below the header of a table.
+fn is_only_row(table: &str, row: u32) -> bool {
+    let rows = Area::parse(table).map(|area| area.rows());
+    rows.is_some_and(|rows| *rows.end() == row && rows.end() - rows.start() <= 1)
+}
+
+/// Corrects the formula of a conditional format or a validation, if this element has one.
+fn rule(node: Node<'_, '_>, sheet: &str, shift: Shift) -> Option<(Range<usize>, String)> {
+    let rows = |cells: &str| {
+        let areas = cells.split(' ').filter_map(Area::parse);
+        let rows = areas.map(|area| area.rows().into_inner());
+        rows.reduce(|one, other| (one.0.min(other.0), one.1.max(other.1)))
+    };
+
+    formula(node, |name, area| {
+        let cells = node.ancestors().find_map(cells_of).map_or("", |it| it.1);
+        let moved = shift.references(cells).unwrap_or_default();
+        let Some(((top, bottom), (new_top, _))) = rows(cells).zip(rows(&moved)) else {
+            return Some(area);
+        };
+
+        if name.is_some_and(|name| name.to_lowercase() != sheet.to_lowercase()) {
+            Some(area)
+        } else if top == bottom {
+            shift.area(area)
+        } else {
+            shift.area_in_rule(area, i64::from(new_top) - i64::from(top))
+        }
+    })
+}
+
+/// Replaces the areas in the formula of an element, if it has one. `moved` also gets their sheets.
+fn formula(
+    node: Node<'_, '_>,
+    moved: impl Fn(Option<&str>, Area) -> Option<Area>,
+) -> Option<(Range<usize>, String)> {
+    let is_formula = FORMULAS.contains(&node.tag_name().name());
+    let content = node.first_child().filter(|it| is_formula && it.is_text())?;
+    let text = content.text()?;
+
+    let mut edits = Edits::new();
+    for reference in formula::references(text) {
+        if let Reference::Cells { sheet, area, span } = reference {
+            match moved(sheet.as_deref(), area) {
+                Some(new) if new == area => {}
+                Some(new) => edits.push((span, new.to_string())),
+                None => edits.push((span, "#REF!".to_string())),
             }
         }
     }
-    edits.extend(xml::without(&gone));
-    edits
+    // With entities in it, the range of a text is not reliable; that of its tags is.
+    let element = &node.document().input_text()[node.range()];
+    let end = node.range().start + element.rfind("</")?;
+    let range = content.range().start..end;
+    (!edits.is_empty()).then(|| (range, escaped(&edited(text, 0..text.len(), edits))))
 }
 
 /// The boxes of notes, which say in a file of their own which row they belong to, counted from 0.

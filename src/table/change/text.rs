@@ -1,6 +1,7 @@
 //! Writes a change into a table whose cells stand between tabs, commas, semicolons or `|`.
 
 use super::{Change, Task};
+use crate::apostrophe;
 use crate::cells::WrittenCell;
 use crate::tsv::Table;
 use diagnostic::{Part, Source};
@@ -72,7 +73,7 @@ impl Writer<'_> {
             Change::Remove { row } => Source::replaced(self.task.bytes, &[(self.line(*row), "")]),
             Change::Cell { row, .. } => self.edited(self.changed(*row), Some(*row)),
             Change::Insert { at, .. } => self.edited(vec![self.inserted(*at)], None),
-            Change::Rename { .. } => self.edited(Vec::new(), None),
+            Change::Unhide { .. } | Change::Rename { .. } => self.edited(Vec::new(), None),
         }
     }
 
@@ -245,19 +246,25 @@ impl Writer<'_> {
         };
 
         if has_quotes {
-            format!("\"{}\"", text.replace('"', "\"\""))
+            format!("\"{}\"", apostrophe::protect(text).replace('"', "\"\""))
         } else if self.task.table.separator == '|' {
+            // After a space, no sign begins a formula.
             format!(" {text} ")
         } else {
-            text.to_string()
+            apostrophe::protect(text).into_owned()
         }
     }
 
     /// Whether other programs would not read a text without quotes. Between tabs, people type
-    /// quotes that belong to the text.
+    /// quotes that belong to the text. That only does harm if the first one is never closed, so
+    /// that the cell swallows later rows, or if a formula follows it.
     fn needs_quotes(&self, text: &str) -> bool {
         let separator = self.task.table.separator;
-        text.contains([separator, '\n']) || separator != '\t' && text.starts_with('"')
+        let is_misread = |rest: &str| {
+            let is_open = rest.matches('"').count().is_multiple_of(2);
+            separator != '\t' || is_open || apostrophe::protect(rest) != rest
+        };
+        text.contains([separator, '\n']) || text.strip_prefix('"').is_some_and(is_misread)
     }
 
     /// Whether a cell has quotes that it does not need. If it needs them or is empty, the others in
@@ -304,6 +311,12 @@ mod tests {
             (two, "x \"y\"", "title\tsubtitle\n\na\tx \"y\"\n  \nc\td"),
             (two, "\"x\" y", "title\tsubtitle\n\na\t\"x\" y\n  \nc\td"),
             (two, "x\ny\tz", "title\tsubtitle\n\na\tx<br>y z\n  \nc\td"),
+            (two, "\"x", "title\tsubtitle\n\na\t\"\"\"x\"\n  \nc\td"),
+            (
+                two,
+                "\"=1\"+1",
+                "title\tsubtitle\n\na\t\"\"\"=1\"\"+1\"\n  \nc\td",
+            ),
             // A spreadsheet wrote this one.
             (
                 "title\tsubtitle\na\t\"b\nc\"",
@@ -320,6 +333,13 @@ mod tests {
             ("title,subtitle\na,\"b\"", "x", "title,subtitle\na,\"x\""),
             ("title,subtitle\na,\"b, c\"", "x", "title,subtitle\na,x"),
             ("title;subtitle\na", "x", "title;subtitle\na;x"),
+            ("title,subtitle\na,b", "=2*3", "title,subtitle\na,'=2*3"),
+            ("title,subtitle\na,b", "'=' is", "title,subtitle\na,''=' is"),
+            (
+                "title,subtitle\na,b",
+                "- a, b",
+                "title,subtitle\na,\"'- a, b\"",
+            ),
             (
                 "| title | subtitle |\n|---|---|\n| a | b |",
                 "x",
@@ -437,6 +457,7 @@ mod tests {
             // Quotes that somebody has typed may have to be written in another way.
             let has_quotes = nth % 2 == 0;
             let mut letters = vec!["a", "b c", "é", ",", ";"];
+            letters.extend(["'", "=", "-"].into_iter().filter(|_| has_quotes));
             letters.extend(has_quotes.then_some("\""));
             letters.extend((separator != "\t").then_some("\n"));
 
@@ -447,7 +468,9 @@ mod tests {
                     let text = random_text(seed, &letters);
                     let is_quoted = separator != "\t"
                         && (text.contains(separator) || text.contains(['\n', '"']));
-                    if is_quoted {
+                    // A quote that stays open could join this row with a later one.
+                    let is_open = text.starts_with('"') && text.matches('"').count() % 2 == 1;
+                    if is_quoted || is_open {
                         format!("\"{}\"", text.replace('"', "\"\""))
                     } else {
                         text

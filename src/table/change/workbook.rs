@@ -3,21 +3,34 @@
 //! A workbook is an archive. Only the files that say something about the changed cells are written
 //! again; all others are copied as they are.
 
+use super::dependents::{self, Block, Formula};
+use super::formula::{COLUMNS_MAX, ROWS_MAX, cell_name};
 use super::shift::{self, Shift};
-use super::xml::{Edits, attribute, children, edited, escaped, without};
-use super::{Change, Task};
-use crate::{excel, sheet};
-use diagnostic::SheetCell;
+use super::xml::{
+    Edits, attribute, children, edited, escaped, escaped_cell, without, without_attribute,
+};
+use super::{Change, Task, excel_table};
+use crate::package::{Package, is_forbidden};
+use crate::{apostrophe, excel, sheet};
+use diagnostic::{SheetCell, grouped};
 use roxmltree::{Document, Node};
-use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Write};
+use zip::ZipWriter;
 use zip::result::ZipResult;
-use zip::{ZipArchive, ZipWriter};
 
 /// The order in which Excel calculates formulas. It makes this file again if there is none, but
 /// rejects one that names a cell without a formula.
 const ORDER: &str = "calcChain.xml";
+/// The maximum length of a cell in Excel, in UTF-16 code units.
+const CELL_LENGTH_MAX: usize = 32_767;
+/// The elements of a workbook that come right before `calcPr`, which Excel wants in its place.
+const BEFORE_CALCULATION: [&str; 4] = [
+    "sheets",
+    "functionGroups",
+    "externalReferences",
+    "definedNames",
+];
 
 /// How a cell is written.
 #[derive(Clone, Copy, PartialEq)]
@@ -36,18 +49,81 @@ enum Kind {
 ///
 /// If only a spreadsheet can make this change.
 pub fn written(task: &Task<'_>) -> Result<Option<Vec<u8>>, String> {
+    for (_, text) in task.cells() {
+        check_text(&text)?;
+    }
+
     for kind in [Kind::Fitting, Kind::Text, Kind::Plain] {
         let Some(mut book) = Book::open(task.bytes) else {
             return Ok(None);
         };
-        book.change(task, kind)?;
+        let changed = book.change(task, kind)?;
+        let Some(written) = book.written().ok().filter(|written| task.is_done(written)) else {
+            continue;
+        };
 
-        let written = book.written().ok().filter(|written| task.is_done(written));
-        if written.is_some() {
-            return Ok(written);
+        let stale = Package::open(&written).and_then(|mut it| dependents::find(&mut it, changed));
+        let Ok(stale) = stale else { return Ok(None) };
+        if stale.is_empty() {
+            return Ok(Some(written));
         }
+        check_formulas(task, &book.name, &stale)?;
+        book.drop_results(&stale);
+        return Ok(book.written().ok());
     }
     Ok(None)
+}
+
+/// Fails if Excel would have to repair a workbook with this text in a cell.
+fn check_text(text: &str) -> Result<(), String> {
+    if let Some(letter) = text.chars().find(|letter| is_forbidden(*letter)) {
+        let code = u32::from(letter);
+        return Err(format!(
+            "a workbook cannot hold the invisible character U+{code:04X}: remove it from the text"
+        ));
+    }
+
+    let length = stored(text).encode_utf16().count();
+    if length > CELL_LENGTH_MAX {
+        let [length, max] = [length, CELL_LENGTH_MAX].map(|it| grouped(it as u64));
+        return Err(format!(
+            "this text has {length} characters, and a cell of Excel holds {max}: shorten it, or \
+             split the slide"
+        ));
+    }
+    Ok(())
+}
+
+/// A text as its cell stores it. It is never taken for a formula there, so it only needs another
+/// apostrophe if reading would remove its own.
+fn stored(text: &str) -> std::borrow::Cow<'_, str> {
+    if text.starts_with('\'') {
+        apostrophe::protect(text)
+    } else {
+        text.into()
+    }
+}
+
+/// Fails if one of these formulas gives a setting or the name of a column. We cannot calculate it.
+/// A text without a result gets a warning, but an empty `hidden` would publish a slide.
+fn check_formulas(task: &Task<'_>, sheet: &str, stale: &[Formula]) -> Result<(), String> {
+    let header = place(task, task.table.start);
+    for (column, read) in (header.column + 1..).zip(&task.table.layout) {
+        let last = match read {
+            Some(read) if read.kind == "string" => header.row + 1,
+            Some(_) => ROWS_MAX,
+            None => continue,
+        };
+        let read = Block::new(sheet, header.row + 1..=last, column..=column);
+        if let Some(formula) = stale.iter().find(|it| it.results.overlaps(&read)) {
+            let name = cell_name(*formula.results.rows.start(), column);
+            return Err(format!(
+                "the formula in {name} depends on this cell, and only your spreadsheet can \
+                 calculate it: make this change there, or replace the formula by its result"
+            ));
+        }
+    }
+    Ok(())
 }
 
 /// A cell with its new text. The row is counted from 1, the column from 0.
@@ -60,7 +136,7 @@ struct NewCell {
 
 /// A workbook, some files of which will be written again.
 struct Book<'b> {
-    files: ZipArchive<Cursor<&'b [u8]>>,
+    package: Package<'b>,
     /// The name of the sheet with the slides, and of its file.
     name: String,
     path: String,
@@ -70,12 +146,13 @@ struct Book<'b> {
 
 impl<'b> Book<'b> {
     fn open(bytes: &'b [u8]) -> Option<Book<'b>> {
-        let sheets = excel::sheets(bytes, super::LANGUAGE)?;
+        let sheets = excel::sheets(bytes, super::LANGUAGE).ok()?;
         let name = sheet::chosen(&sheets)?.name.clone();
-        let mut files = ZipArchive::new(Cursor::new(bytes)).ok()?;
-        let path = excel::path_of(&name, &mut files)?;
+        let mut package = Package::open(bytes).ok()?;
+        let nth = sheets.iter().position(|sheet| sheet.name == name)?;
+        let (_, path) = package.sheets().ok()?.into_iter().nth(nth)?;
         Some(Book {
-            files,
+            package,
             name,
             path,
             changed: BTreeMap::new(),
@@ -86,7 +163,7 @@ impl<'b> Book<'b> {
     fn text(&mut self, path: &str) -> Option<String> {
         match self.changed.get(path) {
             Some(text) => text.clone(),
-            None => excel::part(&mut self.files, path),
+            None => self.package.text(path).ok(),
         }
     }
 
@@ -94,31 +171,34 @@ impl<'b> Book<'b> {
         self.changed.insert(path.to_string(), Some(text));
     }
 
-    /// The files that belong to the sheet, such as its comments.
-    fn parts(&mut self) -> Vec<String> {
-        let (folder, file) = self.path.rsplit_once('/').unwrap_or_default();
-        let (above, _) = folder.rsplit_once('/').unwrap_or_default();
-        let (folder, above) = (folder.to_string(), above.to_string());
-        let links = excel::part(&mut self.files, &format!("{folder}/_rels/{file}.rels"))
-            .unwrap_or_default();
-
-        let mut parts = Vec::new();
-        if let Ok(links) = Document::parse(&links) {
-            for target in links
-                .descendants()
-                .filter_map(|link| link.attribute("Target"))
-            {
-                parts.push(match target.split_once('/') {
-                    Some(("", path)) => path.to_string(),
-                    Some(("..", path)) => format!("{above}/{path}"),
-                    _ => format!("{folder}/{target}"),
-                });
-            }
+    /// Changes a file, if it is there. One that stays the same keeps its bytes.
+    fn edit(&mut self, path: &str, change: impl FnOnce(&str) -> String) {
+        let Some(text) = self.text(path) else { return };
+        let new = change(&text);
+        if new != text {
+            self.set(path, new);
         }
-        parts
     }
 
-    fn change(&mut self, task: &Task<'_>, kind: Kind) -> Result<(), String> {
+    /// The same with the edits for its elements.
+    fn edit_xml(&mut self, path: &str, edits: impl FnOnce(&Document<'_>) -> Edits) {
+        self.edit(path, |text| {
+            let edits = Document::parse(text).map(|document| edits(&document));
+            edited(text, 0..text.len(), edits.unwrap_or_default())
+        });
+    }
+
+    /// The files of these kinds that belong to the sheet.
+    fn parts(&mut self, kinds: &[&str]) -> Vec<String> {
+        let links = self.package.relationships(&self.path).unwrap_or_default();
+        let links = links
+            .into_iter()
+            .filter(|it| kinds.contains(&it.kind.as_str()));
+        links.map(|link| link.path).collect()
+    }
+
+    /// Makes a change. Returns the cells whose values are different afterwards.
+    fn change(&mut self, task: &Task<'_>, kind: Kind) -> Result<Vec<Block>, String> {
         let header = place(task, task.table.start);
         let rows: Vec<u32> = task
             .table
@@ -129,6 +209,10 @@ impl<'b> Book<'b> {
 
         let (row, shift) = match task.change {
             Change::Cell { row, .. } => (rows[*row], None),
+            Change::Unhide { row } => {
+                self.unhide(rows[*row]);
+                return Ok(Vec::new());
+            }
             Change::Rename { .. } => (header.row + 1, None),
             Change::Remove { row } => (rows[*row], Some(Shift::Remove(rows[*row]))),
             Change::Move { row, to } => {
@@ -137,18 +221,23 @@ impl<'b> Book<'b> {
             }
             Change::Insert { at, .. } => {
                 let last = rows.last().copied().unwrap_or(header.row + 1);
-                let new = rows.get(*at).copied().unwrap_or(last + 1);
-                (new, Some(Shift::Insert(new)))
+                match rows.get(*at) {
+                    Some(new) => (*new, Some(Shift::Insert(*new))),
+                    None => (last + 1, Some(Shift::Append(last + 1))),
+                }
             }
         };
+        let mut changed = Vec::new();
         if let Some(shift) = shift {
             self.shift(shift)?;
+            changed.push(Block::new(&self.name, 1..=ROWS_MAX, 1..=COLUMNS_MAX));
         }
 
         let mut cells = Vec::new();
         for (nth, text) in task.header() {
-            self.rename(task, nth, &text);
-            cells.push(new_cell(header.row + 1, header, nth, text, false));
+            let cell = new_cell(header.row + 1, header, nth, text, false);
+            self.name_column(task, nth, &cell);
+            cells.push(cell);
         }
         for (nth, text) in task.cells() {
             let is_number = kind == Kind::Fitting
@@ -156,34 +245,57 @@ impl<'b> Book<'b> {
                 && text.parse::<f64>().is_ok_and(f64::is_finite);
             cells.push(new_cell(row, header, nth, text, is_number));
         }
-        self.write(&cells, kind)
+        self.write(&cells, kind)?;
+
+        for NewCell { row, column, .. } in cells {
+            changed.push(Block::new(&self.name, row..=row, column + 1..=column + 1));
+        }
+        Ok(changed)
+    }
+
+    /// Shows a row that is hidden, filtered, or has no height.
+    fn unhide(&mut self, number: u32) {
+        self.edit_xml(&self.path.clone(), |document| {
+            let mut edits = Edits::new();
+            for (_, row) in excel::rows(document).iter().filter(|it| it.0 == number) {
+                edits.extend(without_attribute(*row, "hidden"));
+                if row.attribute("ht").and_then(|it| it.parse().ok()) == Some(0.0) {
+                    edits.extend(without_attribute(*row, "ht"));
+                    edits.extend(without_attribute(*row, "customHeight"));
+                }
+            }
+            edits
+        });
     }
 
     /// Gives the rows of the sheet other numbers.
     fn shift(&mut self, shift: Shift) -> Result<(), String> {
         let sheet = self.text(&self.path.clone()).unwrap_or_default();
-        if sheet.contains("<f>") || sheet.contains("<f ") || self.is_calculated_with() {
+        if has_formulas(&sheet) || self.is_calculated_with() {
             return Err(
                 "formulas refer to these rows, so only your spreadsheet can move them: \
                         do it there, or replace the formulas by their results"
                     .to_string(),
             );
         }
-        let shifted = shift::sheet(&sheet, shift)?;
-        self.set(&self.path.clone(), shifted);
+        let name = self.name.clone();
+        self.set(&self.path.clone(), shift::sheet(&sheet, &name, shift)?);
 
-        for path in self.parts() {
-            let Some(text) = self.text(&path) else {
-                continue;
-            };
-            if path.ends_with(".vml") {
-                self.set(&path, shift::boxes(&text, shift));
-            } else if ["omments", "tables/"]
-                .iter()
-                .any(|kind| path.contains(kind))
-            {
-                self.set(&path, shift::part(&text, shift));
-            }
+        for path in self.parts(&["vmlDrawing"]) {
+            self.edit(&path, |text| shift::boxes(text, shift));
+        }
+        for path in self.parts(&["comments", "threadedComment", "table"]) {
+            self.edit(&path, |text| shift::part(text, &name, shift));
+        }
+
+        let charts = self
+            .package
+            .paths()
+            .filter(|it| it.contains("charts/chart"));
+        let mut others: Vec<String> = charts.collect();
+        others.extend(self.package.workbook());
+        for path in others {
+            self.edit(&path, |text| shift::other(text, &name, shift));
         }
         Ok(())
     }
@@ -191,36 +303,60 @@ impl<'b> Book<'b> {
     /// Whether a formula of another sheet refers to this one.
     fn is_calculated_with(&mut self) -> bool {
         let name = escaped(&self.name);
-        let paths = self.files.file_names().flatten().map(Cow::into_owned);
-        let sheets: Vec<String> = paths
-            .filter(|path| path.starts_with("xl/worksheets/"))
-            .collect();
-        sheets.iter().any(|path| {
-            let text = excel::part(&mut self.files, path).unwrap_or_default();
+        let mut sheets = self.package.sheets().unwrap_or_default();
+        sheets.retain(|(_, path)| *path != self.path);
+        sheets.iter().any(|(_, path)| {
+            let text = self.package.text(path).unwrap_or_default();
             text.contains(&format!("{name}!")) || text.contains(&format!("{name}'!"))
         })
     }
 
-    /// Gives a column another name in the tables of Excel, which repeat what is in their headers.
-    fn rename(&mut self, task: &Task<'_>, nth: usize, name: &str) {
+    /// Tells the tables of Excel that the `nth` cell of the header has changed, or is new.
+    fn name_column(&mut self, task: &Task<'_>, nth: usize, new: &NewCell) {
         let cells = task.table.written(task.table.start);
-        let Some(cell) = cells.get(nth) else { return };
-        let old = cell.text(&task.table.source.text);
+        let mut paths = self.parts(&["table"]);
+        if let Some(old) = cells.get(nth).map(|it| it.text(&task.table.source.text)) {
+            for path in paths {
+                self.edit(&path, |text| {
+                    excel_table::rename_column(text, old, &new.text)
+                });
+            }
+            return;
+        }
 
-        for path in self.parts() {
-            let Some(text) = self.text(&path).filter(|_| path.contains("tables/")) else {
-                continue;
-            };
-            let Ok(document) = Document::parse(&text) else {
-                continue;
-            };
-            let columns = document.descendants().filter(|node| {
-                node.tag_name().name() == "tableColumn" && node.attribute("name") == Some(old)
+        paths.push(self.path.clone());
+        for path in paths {
+            self.edit(&path, |text| {
+                excel_table::add_column(text, new.row, new.column + 1, &new.text)
             });
-            let edits = columns
-                .filter_map(|column| attribute(column, "name", name))
+        }
+    }
+
+    /// Removes the stored results of formulas, and asks Excel to calculate them when it opens the
+    /// workbook. LibreOffice does that for every formula without a result.
+    fn drop_results(&mut self, stale: &[Formula]) {
+        let paths: BTreeSet<&String> = stale.iter().map(|formula| &formula.path).collect();
+        for path in paths {
+            let formulas = stale.iter().filter(|formula| formula.path == *path);
+            let places: BTreeSet<(u32, u32)> = formulas
+                .map(|it| (*it.results.rows.start(), *it.results.columns.start()))
                 .collect();
-            self.set(&path, edited(&text, 0..text.len(), edits));
+
+            self.edit_xml(path, |document| {
+                let mut edits = Edits::new();
+                for (number, row) in excel::rows(document) {
+                    let cells = shift::cells(row).into_iter();
+                    for (_, cell) in cells.filter(|it| places.contains(&(number, it.0 + 1))) {
+                        edits.extend(children(cell, "v").map(|it| (it.range(), String::new())));
+                        edits.extend(without_attribute(cell, "t"));
+                    }
+                }
+                edits
+            });
+        }
+
+        if let Ok(path) = self.package.workbook() {
+            self.edit_xml(&path, |book| calculate_on_load(book).into_iter().collect());
         }
     }
 
@@ -232,7 +368,7 @@ impl<'b> Book<'b> {
         };
         let sheet = SheetText {
             text: &text,
-            rows: shift::rows(&document),
+            rows: excel::rows(&document),
         };
 
         let mut edits = Edits::new();
@@ -273,23 +409,20 @@ impl<'b> Book<'b> {
     fn forget_order(&mut self) {
         self.changed.insert(format!("xl/{ORDER}"), None);
         for path in ["[Content_Types].xml", "xl/_rels/workbook.xml.rels"] {
-            let text = self.text(path).unwrap_or_default();
-            let Ok(document) = Document::parse(&text) else {
-                continue;
-            };
-            let elements = document.descendants().filter(|node| {
-                let mut attributes = node.attributes();
-                attributes.any(|attribute| attribute.value().ends_with(ORDER))
+            self.edit_xml(path, |document| {
+                let elements = document.descendants().filter(|node| {
+                    let mut attributes = node.attributes();
+                    attributes.any(|attribute| attribute.value().ends_with(ORDER))
+                });
+                without(&elements.collect::<Vec<_>>())
             });
-            let edits = without(&elements.collect::<Vec<_>>());
-            self.set(path, edited(&text, 0..text.len(), edits));
         }
     }
 
-    fn written(mut self) -> ZipResult<Vec<u8>> {
+    fn written(&mut self) -> ZipResult<Vec<u8>> {
         let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
-        for nth in 0..self.files.len() {
-            let file = self.files.by_index_raw(nth)?;
+        for nth in 0..self.package.archive.len() {
+            let file = self.package.archive.by_index_raw(nth)?;
             let path = file.name()?.into_owned();
             match self.changed.get(&path) {
                 None => archive.raw_copy_file(file)?,
@@ -302,6 +435,31 @@ impl<'b> Book<'b> {
         }
         Ok(archive.finish()?.into_inner())
     }
+}
+
+/// Whether a cell of a sheet has a formula.
+fn has_formulas(sheet: &str) -> bool {
+    Document::parse(sheet).is_ok_and(|document| {
+        let rows = excel::rows(&document).into_iter();
+        let mut cells = rows.flat_map(|(_, row)| children(row, "c"));
+        cells.any(|cell| children(cell, "f").next().is_some())
+    })
+}
+
+/// The edit after which Excel calculates all formulas when it opens a workbook.
+fn calculate_on_load(book: &Document<'_>) -> Option<(std::ops::Range<usize>, String)> {
+    let (text, root) = (book.input_text(), book.root_element());
+    if let Some(settings) = children(root, "calcPr").next() {
+        let end = settings.range().start + 1 + shift::name(text, settings).len();
+        let added = (end..end, " fullCalcOnLoad=\"1\"".to_string());
+        return attribute(settings, "fullCalcOnLoad", "1").or(Some(added));
+    }
+
+    let mut parts = root.children();
+    let before = parts.rfind(|it| BEFORE_CALCULATION.contains(&it.tag_name().name()))?;
+    let prefix = shift::name(text, root).strip_suffix("workbook")?;
+    let end = before.range().end;
+    Some((end..end, format!("<{prefix}calcPr fullCalcOnLoad=\"1\"/>")))
 }
 
 /// The first cell of the row that begins at `start`.
@@ -335,7 +493,7 @@ impl<'a, 'i> SheetText<'a, 'i> {
 
     /// The element of a cell, if there is one.
     fn element(&self, row: u32, column: u32) -> Option<Node<'a, 'i>> {
-        placed(self.row(row)?)
+        shift::cells(self.row(row)?)
             .into_iter()
             .find(|cell| cell.0 == column)
             .map(|cell| cell.1)
@@ -354,7 +512,7 @@ impl<'a, 'i> SheetText<'a, 'i> {
             return Some((old.range(), written));
         }
 
-        let cells = placed(row);
+        let cells = shift::cells(row);
         let next = cells.iter().find(|other| other.0 > cell.column);
         let end = row.range().start + self.text[row.range()].rfind("</")?;
         let at = next.map_or(end, |next| next.1.range().start);
@@ -366,17 +524,12 @@ impl<'a, 'i> SheetText<'a, 'i> {
         let prefix = shift::name(self.text, row)
             .strip_suffix("row")
             .unwrap_or_default();
-        let name = SheetCell {
-            row: cell.row - 1,
-            column: cell.column,
-            ..SheetCell::default()
-        }
-        .name();
+        let name = cell_name(cell.row, cell.column + 1);
         let style = self.style(cell).filter(|_| kind != Kind::Plain);
         let style = style.map_or(String::new(), |style| format!(" s=\"{style}\""));
 
         let start = format!("<{prefix}c r=\"{name}\"{style}");
-        let text = escaped(&cell.text);
+        let text = escaped_cell(&stored(&cell.text));
         if text.is_empty() {
             format!("{start}/>")
         } else if cell.is_number {
@@ -409,36 +562,16 @@ impl<'a, 'i> SheetText<'a, 'i> {
     }
 }
 
-/// The cells of a row, each with its column, from 0.
-fn placed<'a, 'i>(row: Node<'a, 'i>) -> Vec<(u32, Node<'a, 'i>)> {
-    let mut cells = Vec::new();
-    let mut next = 0;
-    for cell in children(row, "c") {
-        let letters = cell
-            .attribute("r")
-            .unwrap_or_default()
-            .bytes()
-            .take_while(u8::is_ascii_alphabetic);
-        let number = letters.fold(0, |number, letter| {
-            number * 26 + u32::from(letter.to_ascii_uppercase() - b'A') + 1
-        });
-        let column = number.checked_sub(1).unwrap_or(next);
-        cells.push((column, cell));
-        next = column + 1;
-    }
-    cells
-}
-
 #[cfg(test)]
 mod tests {
     use crate::change::tests::{
         COLUMNS, cell, change_and_undo, content, insert, next, random_text, rename,
     };
     use crate::change::{Change, changed};
-    use crate::excel;
+    use crate::package::Package;
     use std::io::{Cursor, Write};
+    use zip::ZipWriter;
     use zip::write::SimpleFileOptions;
-    use zip::{ZipArchive, ZipWriter};
 
     const SAVED: [&[u8]; 2] = [
         include_bytes!("../../../tests/spreadsheets/libreoffice.xlsx"),
@@ -447,7 +580,9 @@ mod tests {
 
     #[test]
     fn undone_changes_lead_back_to_the_same_cells() {
-        let letters = ["a", "b c", "<&>\"'", "é", " ", "\n", "1", "="];
+        let letters = [
+            "a", "b c", "<&>\"'", "é", " ", "\n", "1", "=", "'", "_x0041", "_x000D_",
+        ];
         let seed = &mut 1;
         for nth in 0..20 {
             let mut file = SAVED[nth % 2].to_vec();
@@ -546,8 +681,8 @@ mod tests {
     /// The text of a file after a change; empty if it is gone.
     fn after(file: &[u8], change: &Change, path: &str) -> String {
         let changed = changed("a.xlsx", file, &COLUMNS, change).expect("it can be changed");
-        let mut files = ZipArchive::new(Cursor::new(&changed[..])).expect("it is an archive");
-        excel::part(&mut files, path).unwrap_or_default()
+        let mut package = Package::open(&changed).expect("it is an archive");
+        package.text(path).unwrap_or_default()
     }
 
     #[test]

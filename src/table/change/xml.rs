@@ -28,6 +28,27 @@ pub fn escaped(text: &str) -> String {
         .replace('"', "&quot;")
 }
 
+/// The same for the text of a cell, in which Excel takes `_x0041_` for the letter `A`.
+pub fn escaped_cell(text: &str) -> String {
+    let is_escape = |rest: &[u8]| match rest {
+        [b'_', b'x', digits @ .., b'_'] => digits.iter().all(u8::is_ascii_hexdigit),
+        _ => false,
+    };
+    let mut written = String::with_capacity(text.len());
+    for (at, letter) in text.char_indices() {
+        if text.as_bytes().get(at..at + 7).is_some_and(is_escape) {
+            written.push_str("_x005F");
+        }
+        written.push(letter);
+    }
+    escaped(&written)
+}
+
+/// Removes an attribute; nothing if the element does not have it.
+pub fn without_attribute(node: Node<'_, '_>, name: &str) -> Option<(Range<usize>, String)> {
+    Some((node.attribute_node(name)?.range(), String::new()))
+}
+
 /// Another value for an attribute; nothing if the element does not have it.
 pub fn attribute(node: Node<'_, '_>, name: &str, value: &str) -> Option<(Range<usize>, String)> {
     let attribute = node.attribute_node(name)?;

@@ -1,0 +1,182 @@
+//! Finds the formulas of a workbook whose stored results are out of date when some cells change.
+//!
+//! In case of doubt, a formula depends on a cell.
+
+use super::formula::{self, Area, Reference};
+use super::shift;
+use super::xml::children;
+use crate::excel;
+use crate::package::{Package, ReadError, parse};
+use roxmltree::{Document, Node};
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+/// How deeply names may refer to other names. They may also do so in a circle.
+const DEPTH_MAX: usize = 4;
+
+/// A rectangle of cells in a sheet. Rows and columns are counted from 1.
+#[derive(Clone, Debug)]
+pub struct Block {
+    /// The name of the sheet, in small letters.
+    pub sheet: String,
+    pub rows: RangeInclusive<u32>,
+    pub columns: RangeInclusive<u32>,
+}
+
+/// A cell with a formula.
+pub struct Formula {
+    /// The file of its sheet.
+    pub path: String,
+    /// The cells that hold its results. The first one is its own.
+    pub results: Block,
+    /// The cells that it reads; `None` if these could be any.
+    inputs: Option<Vec<Block>>,
+}
+
+/// What the names of ranges and tables stand for. Each sheet may have its own meaning of a name.
+type Names = BTreeMap<String, Vec<Reference>>;
+
+impl Block {
+    pub fn new(sheet: &str, rows: RangeInclusive<u32>, columns: RangeInclusive<u32>) -> Block {
+        Block {
+            sheet: sheet.to_lowercase(),
+            rows,
+            columns,
+        }
+    }
+
+    pub fn overlaps(&self, other: &Block) -> bool {
+        let meet = |one: &RangeInclusive<u32>, other: &RangeInclusive<u32>| {
+            one.start() <= other.end() && other.start() <= one.end()
+        };
+        meet(&self.rows, &other.rows)
+            && meet(&self.columns, &other.columns)
+            && self.sheet == other.sheet
+    }
+}
+
+/// The formulas that depend on these cells, directly or through other formulas.
+pub fn find(package: &mut Package<'_>, mut changed: Vec<Block>) -> Result<Vec<Formula>, ReadError> {
+    let sheets = package.sheets()?;
+    let names = names(package, &sheets)?;
+    let mut others = Vec::new();
+    for (sheet, path) in &sheets {
+        let text = package.text(path)?;
+        others.extend(formulas(&parse(path, &text)?, sheet, path, &names));
+    }
+
+    let mut dependents = Vec::new();
+    while let Some(block) = changed.pop() {
+        let found = others.extract_if(.., |formula| {
+            let inputs = formula.inputs.as_ref();
+            inputs.is_none_or(|inputs| inputs.iter().any(|input| input.overlaps(&block)))
+        });
+        for formula in found {
+            changed.push(formula.results.clone());
+            dependents.push(formula);
+        }
+    }
+    Ok(dependents)
+}
+
+fn names(package: &mut Package<'_>, sheets: &[(String, String)]) -> Result<Names, ReadError> {
+    let mut names = Names::new();
+    let path = package.workbook()?;
+    let text = package.text(&path)?;
+    for node in parse(&path, &text)?.descendants() {
+        if let ("definedName", Some(name)) = (node.tag_name().name(), node.attribute("name")) {
+            let references = formula::references(node.text().unwrap_or_default());
+            let known = names.entry(name.to_lowercase()).or_default();
+            known.extend(references);
+        }
+    }
+
+    for (sheet, path) in sheets {
+        let links = package.relationships(path)?;
+        for link in links.iter().filter(|link| link.kind == "table") {
+            let text = package.text(&link.path)?;
+            let document = parse(&link.path, &text)?;
+            let table = document.root_element();
+            let area = table.attribute("ref").and_then(Area::parse);
+            if let Some((name, area)) = table.attribute("displayName").zip(area) {
+                let (sheet, span) = (Some(sheet.clone()), 0..0);
+                let cells = Reference::Cells { sheet, area, span };
+                names.entry(name.to_lowercase()).or_default().push(cells);
+            }
+        }
+    }
+    Ok(names)
+}
+
+/// The formulas of a sheet.
+fn formulas(document: &Document<'_>, sheet: &str, path: &str, names: &Names) -> Vec<Formula> {
+    let mut formulas = Vec::new();
+    // A formula that is filled into several cells is written only in the first one.
+    let mut shared = BTreeMap::new();
+    for (row, cells) in excel::rows(document) {
+        for (column, cell) in shift::cells(cells) {
+            let Some(node) = children(cell, "f").next() else {
+                continue;
+            };
+            let own = (node.text().unwrap_or_default(), row, column);
+            let (text, top, left) = match node.attribute("si") {
+                Some(id) if own.0.is_empty() => *shared.get(id).unwrap_or(&own),
+                Some(id) => *shared.entry(id).or_insert(own),
+                None => own,
+            };
+
+            let mut references = formula::references(text);
+            for reference in &mut references {
+                if let Reference::Cells { area, .. } = reference {
+                    let distance = |to, from| i64::from(to) - i64::from(from);
+                    *area = area.copied(distance(row, top), distance(column, left));
+                }
+            }
+            let results = results(node, Block::new(sheet, row..=row, column + 1..=column + 1));
+            formulas.push(Formula {
+                path: path.to_string(),
+                inputs: inputs(&references, &results, names, 0),
+                results,
+            });
+        }
+    }
+    formulas
+}
+
+/// The cells that the formula in `own` fills.
+fn results(formula: Node<'_, '_>, own: Block) -> Block {
+    let area = formula.attribute("ref").and_then(Area::parse);
+    match area.filter(|_| formula.attribute("t") != Some("shared")) {
+        Some(area) => Block::new(&own.sheet, area.rows(), area.columns()),
+        None => own,
+    }
+}
+
+/// The cells that the references of the formula in `own` mean; `None` if these could be any.
+fn inputs(
+    references: &[Reference],
+    own: &Block,
+    names: &Names,
+    depth: usize,
+) -> Option<Vec<Block>> {
+    let mut blocks = Vec::new();
+    for reference in references {
+        match reference {
+            Reference::Cells { sheet, area, .. } => {
+                let sheet = sheet.as_ref().unwrap_or(&own.sheet);
+                blocks.push(Block::new(sheet, area.rows(), area.columns()));
+            }
+            Reference::Name { name, is_own_row } if depth < DEPTH_MAX => {
+                let meaning = names.get(name).map_or(&[][..], Vec::as_slice);
+                for mut block in inputs(meaning, own, names, depth + 1)? {
+                    if *is_own_row {
+                        block.rows = own.rows.clone();
+                    }
+                    blocks.push(block);
+                }
+            }
+            Reference::Name { .. } | Reference::Unknown => return None,
+        }
+    }
+    Some(blocks)
+}

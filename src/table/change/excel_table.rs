@@ -1,0 +1,58 @@
+//! Keeps the tables and filters of Excel in step with the header of the slides.
+
+use super::formula::Area;
+use super::shift;
+use super::xml::{Edits, attribute, children, edited, escaped};
+use roxmltree::Document;
+
+/// A table in which a column has another name: it repeats what is in its header.
+pub fn rename_column(text: &str, old: &str, name: &str) -> String {
+    let Ok(document) = Document::parse(text) else {
+        return text.to_string();
+    };
+    let columns = document.descendants().filter(|node| {
+        node.tag_name().name() == "tableColumn" && node.attribute("name") == Some(old)
+    });
+    let edits = columns.filter_map(|column| attribute(column, "name", name));
+    edited(text, 0..text.len(), edits.collect())
+}
+
+/// A table, or a sheet with a filter, that includes a new column if its header is right beside it.
+/// Otherwise sorting would separate the new cells from their rows. Both numbers count from 1.
+pub fn add_column(text: &str, row: u32, column: u32, name: &str) -> String {
+    let Ok(document) = Document::parse(text) else {
+        return text.to_string();
+    };
+
+    let mut edits = Edits::new();
+    for node in document.descendants() {
+        let is_list = matches!(node.tag_name().name(), "table" | "autoFilter");
+        let area = node
+            .attribute("ref")
+            .filter(|_| is_list)
+            .and_then(Area::parse);
+        let is_beside = |it: &Area| *it.rows().start() == row && *it.columns().end() + 1 == column;
+        let Some(mut area) = area.filter(is_beside) else {
+            continue;
+        };
+        if let Some(last) = &mut area.last.column {
+            last.number = column;
+        }
+        edits.extend(attribute(node, "ref", &area.to_string()));
+
+        for list in children(node, "tableColumns") {
+            let columns: Vec<_> = children(list, "tableColumn").collect();
+            let Some(last) = columns.last() else { continue };
+            let ids = columns
+                .iter()
+                .filter_map(|it| it.attribute("id")?.parse().ok());
+            let id = ids.max().unwrap_or(0_u64).saturating_add(1);
+
+            let (tag, end) = (shift::name(text, *last), last.range().end);
+            let new = format!("<{tag} id=\"{id}\" name=\"{}\"/>", escaped(name));
+            edits.push((end..end, new));
+            edits.extend(attribute(list, "count", &(columns.len() + 1).to_string()));
+        }
+    }
+    edited(text, 0..text.len(), edits)
+}

@@ -1,0 +1,269 @@
+//! Turns a formula of Excel into the cells and names that it refers to.
+
+use diagnostic::SheetCell;
+use std::fmt;
+use std::ops::{Range, RangeInclusive};
+
+/// The number of rows in a sheet.
+pub const ROWS_MAX: u32 = 1 << 20;
+/// The number of columns in a sheet.
+pub const COLUMNS_MAX: u32 = 1 << 14;
+/// The functions that can read cells which their formula does not name.
+const INDIRECT: [&str; 2] = ["INDIRECT", "OFFSET"];
+
+/// Something from which a formula gets values.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Reference {
+    /// Cells in the named sheet, or else in that of the formula. `span` is where `area` is written.
+    Cells {
+        sheet: Option<String>,
+        area: Area,
+        span: Range<usize>,
+    },
+    /// A named range or a table, in small letters; maybe only the row in which the formula is.
+    Name { name: String, is_own_row: bool },
+    /// Cells that are only known when the formula is calculated.
+    Unknown,
+}
+
+/// A rectangle of cells: `B2`, `$A$1:$D$9`, `A:A` or `1:3`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Area {
+    pub first: Corner,
+    pub last: Corner,
+}
+
+/// One end of an area. Whole rows have no column, and whole columns no row.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Corner {
+    pub column: Option<Index>,
+    pub row: Option<Index>,
+}
+
+/// The number of a row or a column, from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Index {
+    pub number: u32,
+    /// Whether it has a `$`, and so stays the same where the formula is copied.
+    pub is_absolute: bool,
+}
+
+impl Area {
+    pub fn parse(text: &str) -> Option<Area> {
+        let (first, last) = text.split_once(':').unwrap_or((text, text));
+        let (first, last) = (Corner::parse(first)?, Corner::parse(last)?);
+        let is_cell = |corner: Corner| corner.column.is_some() && corner.row.is_some();
+        (text.contains(':') || is_cell(first)).then_some(Area { first, last })
+    }
+
+    pub fn rows(&self) -> RangeInclusive<u32> {
+        between(self.first.row, self.last.row, ROWS_MAX)
+    }
+
+    pub fn columns(&self) -> RangeInclusive<u32> {
+        between(self.first.column, self.last.column, COLUMNS_MAX)
+    }
+
+    /// The area that a formula means after it has been copied so far down and to the right.
+    pub fn copied(mut self, down: i64, right: i64) -> Area {
+        for corner in [&mut self.first, &mut self.last] {
+            corner.row = corner.row.map(|row| row.copied(down, ROWS_MAX));
+            corner.column = corner.column.map(|it| it.copied(right, COLUMNS_MAX));
+        }
+        self
+    }
+}
+
+fn between(first: Option<Index>, last: Option<Index>, max: u32) -> RangeInclusive<u32> {
+    let first = first.map_or(1, |index| index.number);
+    let last = last.map_or(max, |index| index.number);
+    first.min(last)..=first.max(last)
+}
+
+impl fmt::Display for Area {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Area { first, last } = self;
+        if first == last && first.column.is_some() && first.row.is_some() {
+            write!(out, "{first}")
+        } else {
+            write!(out, "{first}:{last}")
+        }
+    }
+}
+
+impl Corner {
+    fn parse(text: &str) -> Option<Corner> {
+        let rest = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
+        let digits = &text[rest.len()..];
+        let (rest, row) = if digits.is_empty() {
+            (rest, None)
+        } else {
+            let index = Index::new(digits.parse().ok()?, rest.ends_with('$'), ROWS_MAX)?;
+            (rest.strip_suffix('$').unwrap_or(rest), Some(index))
+        };
+        if rest.is_empty() {
+            return row.map(|_| Corner { column: None, row });
+        }
+
+        let letters = rest.strip_prefix('$').unwrap_or(rest);
+        let number = letters.chars().try_fold(0_u32, |number, letter| {
+            let digit = letter.to_digit(36)?.checked_sub(10)?;
+            number.checked_mul(26)?.checked_add(digit + 1)
+        })?;
+        let column = Some(Index::new(number, rest.starts_with('$'), COLUMNS_MAX)?);
+        Some(Corner { column, row })
+    }
+}
+
+impl fmt::Display for Corner {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let sign = |index: Index| if index.is_absolute { "$" } else { "" };
+        if let Some(index) = self.column {
+            let name = cell_name(1, index.number);
+            write!(out, "{}{}", sign(index), name.trim_end_matches('1'))?;
+        }
+        match self.row {
+            Some(index) => write!(out, "{}{}", sign(index), index.number),
+            None => Ok(()),
+        }
+    }
+}
+
+impl Index {
+    fn new(number: u32, is_absolute: bool, max: u32) -> Option<Index> {
+        (1..=max).contains(&number).then_some(Index {
+            number,
+            is_absolute,
+        })
+    }
+
+    /// As in Excel, what leaves the sheet on one side comes back on the other.
+    pub fn copied(self, distance: i64, max: u32) -> Index {
+        let distance = if self.is_absolute { 0 } else { distance };
+        let number = (i64::from(self.number) - 1 + distance).rem_euclid(i64::from(max)) + 1;
+        Index {
+            number: u32::try_from(number).expect("it is at most `max`"),
+            ..self
+        }
+    }
+}
+
+/// The name of a cell, such as `B7`. Rows and columns are counted from 1.
+pub fn cell_name(row: u32, column: u32) -> String {
+    let cell = SheetCell {
+        row: row.saturating_sub(1),
+        column: column.saturating_sub(1),
+        ..SheetCell::default()
+    };
+    cell.name()
+}
+
+/// The references of a formula, in their order.
+pub fn references(formula: &str) -> Vec<Reference> {
+    let mut references = Vec::new();
+    let mut sheet = None;
+    let mut next = 0;
+
+    while next < formula.len() {
+        let span = next..next + token_length(&formula[next..]);
+        let (token, after) = (&formula[span.clone()], &formula[span.end..]);
+        next = span.end;
+
+        if after.starts_with('!') && !formula[..span.start].ends_with('#') {
+            let quoted = token
+                .strip_prefix('\'')
+                .and_then(|it| it.strip_suffix('\''));
+            sheet = Some(quoted.unwrap_or(token).replace("''", "'"));
+            next += 1;
+        } else if let (sheet, true) = (sheet.take(), token.starts_with(is_in_word)) {
+            references.extend(reference(token, after, sheet, span));
+        }
+    }
+    references
+}
+
+/// What a word refers to, if anything. `after` is the rest of its formula.
+fn reference(
+    word: &str,
+    after: &str,
+    sheet: Option<String>,
+    span: Range<usize>,
+) -> Option<Reference> {
+    let is_indirect = INDIRECT.iter().any(|name| name.eq_ignore_ascii_case(word));
+    if after.starts_with('(') {
+        return (is_indirect || word.contains(':')).then_some(Reference::Unknown);
+    }
+    // Several sheets at once: `One:Three!A1`.
+    if sheet.as_ref().is_some_and(|sheet| sheet.contains(':')) {
+        return Some(Reference::Unknown);
+    }
+    if let Some(area) = Area::parse(word).filter(|_| !after.starts_with('[')) {
+        return Some(Reference::Cells { sheet, area, span });
+    }
+    if word.contains(':') {
+        return Some(Reference::Unknown);
+    }
+
+    let part = &after[..token_length(after)];
+    (!word.starts_with(|letter: char| letter.is_ascii_digit())).then(|| Reference::Name {
+        name: word.to_lowercase(),
+        is_own_row: part.starts_with("[[#This Row]") || part.starts_with("[@"),
+    })
+}
+
+fn is_in_word(letter: char) -> bool {
+    letter.is_alphanumeric() || "$:_.\\".contains(letter)
+}
+
+/// The length of the word, the quotation, the brackets or the sign with which a text begins.
+fn token_length(text: &str) -> usize {
+    let Some(first) = text.chars().next() else {
+        return 0;
+    };
+    let mut depth = 0;
+    let mut letters = text.char_indices();
+    let end = match first {
+        // A doubled quote closes the quotation and opens it again.
+        '"' | '\'' => letters.find(|(_, letter)| {
+            let is_over = depth > 0 && depth % 2 == 0 && *letter != first;
+            depth += i32::from(*letter == first);
+            is_over
+        }),
+        '[' => letters.find(|(at, letter)| {
+            let is_over = *at > 0 && depth == 0;
+            depth += i32::from(*letter == '[') - i32::from(*letter == ']');
+            is_over
+        }),
+        _ if is_in_word(first) => letters.find(|(_, letter)| !is_in_word(*letter)),
+        _ => letters.nth(1),
+    };
+    end.map_or(text.len(), |(at, _)| at)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Reference, references};
+
+    #[test]
+    fn a_formula_names_its_cells() {
+        for (formula, expected) in [
+            ("\"B9 \"\"C1\"\"\"&B2", "B2"),
+            ("SUM($A$1:$AB9,C:C,$2:$3)*1.5E3", "$A$1:$AB9 C:C $2:$3"),
+            ("LOG10(slides!A1)+'Ann''s é'!$B$2", "slides!A1 Ann's é!$B$2"),
+            ("Course&Table1[[#This Row],[A1]]", "course table1@"),
+            ("INDIRECT(\"B\"&ROW())", "?"),
+            ("SUM(One:Three!A1,A1:INDEX(B:B,2))", "? ? B:B"),
+            ("IFERROR(#REF!,B2)+\"", "ref B2"),
+        ] {
+            let found = references(formula).into_iter().map(|it| match it {
+                Reference::Cells { sheet, area, span } => {
+                    assert_eq!(formula[span], area.to_string());
+                    format!("{}{area}", sheet.map_or(String::new(), |it| it + "!"))
+                }
+                Reference::Name { name, is_own_row } => name + ["", "@"][usize::from(is_own_row)],
+                Reference::Unknown => "?".to_string(),
+            });
+            assert_eq!(found.collect::<Vec<_>>().join(" "), expected);
+        }
+    }
+}

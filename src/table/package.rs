@@ -1,0 +1,152 @@
+//! Reads the XML files in the archive of a spreadsheet, and finds those that belong together.
+
+use roxmltree::Document;
+use std::io::{Cursor, Read};
+use zip::ZipArchive;
+
+/// How many characters before a forbidden one are quoted, to help find it.
+const QUOTED_MAX: usize = 30;
+
+/// Why a file cannot be read as a spreadsheet.
+#[derive(Debug)]
+pub enum ReadError {
+    /// It is something else.
+    OtherFormat,
+    /// A part of it cannot be read, for this reason. That part may say what is hidden.
+    Damaged(String),
+}
+
+/// The archive of a spreadsheet.
+pub struct Package<'b> {
+    /// Its files.
+    pub archive: ZipArchive<Cursor<&'b [u8]>>,
+}
+
+/// A link from one file of a workbook to another.
+pub struct Relationship {
+    /// The name by which the first file refers to it.
+    pub id: String,
+    /// The last word of its type, such as `comments`.
+    pub kind: String,
+    /// The path of the other file.
+    pub path: String,
+}
+
+impl<'b> Package<'b> {
+    /// Opens an archive.
+    pub fn open(bytes: &'b [u8]) -> Result<Package<'b>, ReadError> {
+        match ZipArchive::new(Cursor::new(bytes)) {
+            Ok(archive) => Ok(Package { archive }),
+            Err(_) if bytes.starts_with(b"PK\x03\x04") => {
+                Err(ReadError::Damaged("its end is missing".to_string()))
+            }
+            Err(_) => Err(ReadError::OtherFormat),
+        }
+    }
+
+    /// The paths of all files.
+    pub fn paths(&self) -> impl Iterator<Item = String> {
+        self.archive.file_names().flatten().map(String::from)
+    }
+
+    /// The path under which a file is stored. Excel ignores case, and accepts backslashes.
+    pub fn find(&self, path: &str) -> Option<String> {
+        let is_same = |stored: &String| stored.replace('\\', "/").eq_ignore_ascii_case(path);
+        self.paths().find(is_same)
+    }
+
+    /// The text of a file.
+    pub fn text(&mut self, path: &str) -> Result<String, ReadError> {
+        let damaged = |problem| ReadError::Damaged(format!("its part `{path}` {problem}"));
+        let stored = self.find(path).ok_or_else(|| damaged("is missing"))?;
+
+        let mut text = String::new();
+        let file = self.archive.by_name(&stored).ok();
+        file.and_then(|mut file| file.read_to_string(&mut text).ok())
+            .ok_or_else(|| damaged("is damaged or encrypted"))?;
+        Ok(text)
+    }
+
+    /// The links of a file; those of the whole archive if `path` is empty.
+    pub fn relationships(&mut self, path: &str) -> Result<Vec<Relationship>, ReadError> {
+        let path = path.replace('\\', "/");
+        let (folder, file) = path.split_at(path.rfind('/').map_or(0, |end| end + 1));
+        let Some(list) = self.find(&format!("{folder}_rels/{file}.rels")) else {
+            return Ok(Vec::new());
+        };
+
+        let text = self.text(&list)?;
+        let document = parse(&list, &text)?;
+        let links = document.descendants().filter_map(|link| {
+            let path = resolve(folder, link.attribute("Target")?);
+            Some(Relationship {
+                id: link.attribute("Id")?.to_string(),
+                kind: link.attribute("Type")?.rsplit('/').next()?.to_string(),
+                path: self.find(&path).unwrap_or(path),
+            })
+        });
+        Ok(links.collect())
+    }
+
+    /// The path of the file that lists the sheets of an Excel workbook.
+    pub fn workbook(&mut self) -> Result<String, ReadError> {
+        let mut links = self.relationships("")?.into_iter();
+        let main = links.find(|link| link.kind == "officeDocument");
+        Ok(main.map_or("xl/workbook.xml".to_string(), |link| link.path))
+    }
+
+    /// The sheets of an Excel workbook: their names, and the paths of their files.
+    pub fn sheets(&mut self) -> Result<Vec<(String, String)>, ReadError> {
+        let path = self.workbook()?;
+        let (text, links) = (self.text(&path)?, self.relationships(&path)?);
+        let document = parse(&path, &text)?;
+
+        let nodes = document.descendants();
+        let sheets = nodes.filter(|node| node.tag_name().name() == "sheet");
+        let sheets = sheets.filter_map(|sheet| {
+            let id = sheet.attributes().find(|it| it.name() == "id")?.value();
+            let link = links.iter().find(|link| link.id == id)?;
+            Some((sheet.attribute("name")?.to_string(), link.path.clone()))
+        });
+        Ok(sheets.collect())
+    }
+}
+
+/// Parses the file at `path`.
+pub fn parse<'t>(path: &str, text: &'t str) -> Result<Document<'t>, ReadError> {
+    Document::parse(text).map_err(|error| {
+        let forbidden = text.char_indices().find(|(_, it)| is_forbidden(*it));
+        ReadError::Damaged(match forbidden {
+            Some((at, letter)) => {
+                let before = text[..at].rsplit('>').next().unwrap_or_default();
+                let start = before.ceil_char_boundary(before.len().saturating_sub(QUOTED_MAX));
+                let place = match before[start..].trim() {
+                    "" => "at the start of a text".to_string(),
+                    before => format!("after `{before}`"),
+                };
+                let code = u32::from(letter);
+                format!("it has the forbidden character U+{code:04X} {place}")
+            }
+            None => format!("its part `{path}` is not valid XML ({error})"),
+        })
+    })
+}
+
+/// Whether XML cannot contain a character.
+pub fn is_forbidden(letter: char) -> bool {
+    matches!(letter, '\0'..='\u{1f}' | '\u{fffe}' | '\u{ffff}') && !"\t\n\r".contains(letter)
+}
+
+/// The path to which a link in `folder` leads.
+fn resolve(folder: &str, target: &str) -> String {
+    let folder = if target.starts_with('/') { "" } else { folder };
+    let mut parts = Vec::new();
+    for part in folder.split('/').chain(target.split(['/', '\\'])) {
+        match part {
+            "" | "." => {}
+            ".." => drop(parts.pop()),
+            part => parts.push(part),
+        }
+    }
+    parts.join("/")
+}

@@ -1,0 +1,52 @@
+//! Tells a quoted cell with several lines from a quotation that runs over several slides.
+//!
+//! If a cell has tabs and line breaks in just the right places, each of its lines looks like a
+//! whole row. Other programs read one cell, and so do we, unless the lines have the settings of
+//! slides. Commas leave no such doubt, because texts are full of them.
+
+use crate::header::Column;
+
+/// What people type for yes and no in a column for numbers.
+const FLAGS: [&str; 5] = ["x", "yes", "no", "true", "false"];
+
+/// Whether a row has several lines, each with as many tabs as a whole row.
+pub fn is_ambiguous(row: &str, n_columns: usize) -> bool {
+    let is_whole = |line: &str| line.matches('\t').count() + 1 == n_columns;
+    row.contains('\n') && row.split('\n').all(is_whole)
+}
+
+/// Whether the lines of an ambiguous row are rows of their own. `layout` has the requested column
+/// at each position of the header.
+pub fn is_several_rows(row: &str, layout: &[Option<Column>]) -> bool {
+    let cells = |nth: usize| {
+        let lines = row.split('\n');
+        lines.map(move |line| line.split('\t').nth(nth).unwrap_or_default().trim())
+    };
+
+    let mut has_evidence = false;
+    for (nth, column) in layout.iter().enumerate() {
+        let fits: fn(&str) -> bool = match column {
+            Some(column) if column.kind != "string" => is_number,
+            Some(column) if column.name == "scene" => is_name,
+            Some(column) if !column.optional => continue,
+            _ => {
+                has_evidence |= cells(nth).all(str::is_empty);
+                continue;
+            }
+        };
+        if !cells(nth).all(|text| text.is_empty() || fits(text)) {
+            return false;
+        }
+        has_evidence = true;
+    }
+    has_evidence
+}
+
+fn is_number(text: &str) -> bool {
+    text.replace(',', ".").parse::<f64>().is_ok() || FLAGS.contains(&text.to_lowercase().as_str())
+}
+
+fn is_name(text: &str) -> bool {
+    let mut letters = text.chars();
+    letters.all(|letter| letter.is_lowercase() || letter.is_numeric() || "-_".contains(letter))
+}
