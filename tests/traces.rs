@@ -608,3 +608,15 @@ registers = { \"node 2\" = { \"last vote\" = \"a long value\" } }
     "#]]
     .assert_eq(&said(&output).1);
 }
+
+#[test]
+fn no_cell_of_the_table_begins_like_a_formula() {
+    let folder = with("seat.txt", SEAT);
+    let settings = "trace = \"seat.txt\"\ntitle = \"=> sold twice\"\n";
+    fs::write(folder.path().join("seat.toml"), settings).expect("it can be written");
+    let output = synod(folder.path(), &["trace", "seat.toml", "trace"]);
+    assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
+
+    let slides = slides(&folder.path().join("trace"));
+    assert!(slides.contains("| '=> sold twice |"), "{slides}");
+}
