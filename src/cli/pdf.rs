@@ -56,13 +56,12 @@ pub fn pdf(
 }
 
 /// Chromium makes a bookmark from the characters that it draws for a heading, and draws no space
-/// where a line breaks, unless it has to preserve spaces. So we collapse them in its place.
+/// where a line breaks. So the style preserves spaces in `[data-bookmark]`, and we collapse them.
 fn with_spaces_in_bookmarks(page: &str) -> String {
-    let style = "<style>[data-bookmark]{white-space-collapse:preserve}</style></head>";
-    let mut page = page.replacen("</head>", style, 1);
-
-    for tag in ["h1", "h2"] {
-        let (open, close) = (format!("<{tag}>"), format!("</{tag}>"));
+    let mut page = page.to_string();
+    // In a quiz, the questions are the headings.
+    for (tag, class) in [("h1", ""), ("h2", ""), ("p", " class=\"question\"")] {
+        let (open, close) = (format!("<{tag}{class}>"), format!("</{tag}>"));
         let mut parts = page.split(&open);
         let mut marked = parts.next().unwrap_or_default().to_string();
         for part in parts {
@@ -76,7 +75,7 @@ fn with_spaces_in_bookmarks(page: &str) -> String {
                 .replace("<br> ", "<br>")
                 .replace(" <br>", "<br>");
             let heading = heading.replace("<br>", " <br>");
-            marked += &format!("<{tag} data-bookmark>{heading}{close}{rest}");
+            marked += &format!("<{tag}{class} data-bookmark>{heading}{close}{rest}");
         }
         page = marked;
     }
