@@ -21,7 +21,9 @@ const TEXT_BYTES_MAX: u64 = 1 << 20;
 /// The maximum number of files and folders inside a folder, and the total size of the files in
 /// bytes.
 const ENTRIES_MAX: usize = 1_000;
-const BYTES_MAX: usize = 1 << 26;
+const BYTES_MAX: usize = image::TOTAL_BYTES_MAX;
+/// The maximum number of files and folders that are visited in search of nested images.
+const NESTED_ENTRIES_MAX: usize = 20_000;
 
 /// The files in the content folder, with their maximum sizes in bytes.
 const FILES: [(&str, u64); 7] = [
@@ -69,9 +71,37 @@ pub fn options_for(options: &Options, folder: &Path) -> Options {
 pub fn read(options: &Options) -> Result<Inputs, Failure> {
     let mut inputs = texts(options)?;
     let images = read_folder(&options.content, 2, &image::ENDINGS, LARGE_BYTES_MAX)?;
+    let nested = nested_images(&options.content, images.values().map(Vec::len).sum());
 
-    inputs.content.files.extend(images);
+    inputs
+        .content
+        .files
+        .extend(images.into_iter().chain(nested));
     Ok(inputs)
+}
+
+/// Reads the images that are two or more folders deep, given the size of the others. Such folders
+/// may hold unrelated files, so whatever is too large or unreadable is skipped: it is an error only
+/// if a slide shows it.
+fn nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec<u8>> {
+    let walk = WalkDir::new(folder)
+        .follow_links(true)
+        .max_depth(image::DEPTH_MAX + 1);
+    let entries = walk.sort_by_file_name().into_iter().filter_entry(is_ours);
+    let entries = entries.take(NESTED_ENTRIES_MAX).flatten();
+
+    let read = |entry: DirEntry| {
+        let name = name_in(folder, entry.path()).ok();
+        let name = name.filter(|name| image::is_image(name))?;
+        let room = image::TOTAL_BYTES_MAX.saturating_sub(n_bytes);
+        let max = room.min(image::FILE_BYTES_MAX) as u64;
+        entry.metadata().ok().filter(|file| file.len() <= max)?;
+        let bytes = disk::read(entry.path(), max).ok()??;
+        n_bytes += bytes.len();
+        Some((name, bytes))
+    };
+    let nested = entries.filter(|entry| entry.depth() > 2);
+    nested.filter_map(read).collect()
 }
 
 /// Reads everything of a deck except its images.

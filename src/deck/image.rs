@@ -15,6 +15,13 @@ use std::collections::BTreeMap;
 /// The endings of images that all browsers show.
 pub const ENDINGS: [&str; 7] = ["avif", "gif", "jpeg", "jpg", "png", "svg", "webp"];
 
+/// The maximum size of an image file, in bytes.
+pub const FILE_BYTES_MAX: usize = 16 << 20;
+/// The maximum size of all images of a deck, in bytes.
+pub const TOTAL_BYTES_MAX: usize = 64 << 20;
+/// The maximum number of folders between the folder of a deck and an image.
+pub const DEPTH_MAX: usize = 8;
+
 /// The maximum width and height that a screen can make use of, in pixels.
 const PIXELS_MAX: usize = 4_000;
 /// The maximum size that opens without a delay, in bytes.
@@ -94,15 +101,29 @@ fn find<'f>(
         let help = "save it as PNG, JPEG or SVG";
         return wrong("is not an image that browsers can show", help);
     }
+    let depth = path.matches('/').count();
+    if depth > DEPTH_MAX {
+        let message = format!("is more than {DEPTH_MAX} folders deep");
+        return wrong(&message, "move it closer to `slides.tsv`");
+    }
 
     files.get(path).map(Vec::as_slice).ok_or_else(|| {
         let names = files.keys().map(String::as_str);
-        let remedy = suggest::remedy(path, names.filter(|name| is_image(name)));
+        let mut remedy = suggest::remedy(path, names.filter(|name| is_image(name)));
+        // Nested folders may hold anything, so files beyond the limits are skipped there.
+        if depth > 1 {
+            remedy.text += &format!(
+                " (in nested folders, Synod skips images above {} MB, and stops at {} MB in all)",
+                FILE_BYTES_MAX >> 20,
+                TOTAL_BYTES_MAX >> 20
+            );
+        }
         (format!("there is no image `{name}`"), remedy)
     })
 }
 
-fn is_image(path: &str) -> bool {
+/// Whether a file is named like an image that browsers can show.
+pub fn is_image(path: &str) -> bool {
     let ending = path.rsplit('.').next().unwrap_or_default().to_lowercase();
     ENDINGS.contains(&ending.as_str())
 }

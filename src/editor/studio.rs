@@ -402,7 +402,7 @@ fn is_part(name: &str) -> bool {
     match name.matches('/').count() {
         0 => is_in(&["toml"]) || is_in(&TABLES) || is_in(&image::ENDINGS),
         1 => is_in(&["protocol"]) || is_in(&image::ENDINGS),
-        _ => false,
+        depth => depth <= image::DEPTH_MAX && is_in(&image::ENDINGS),
     }
 }
 

@@ -8,8 +8,10 @@
 const CONTENT = "content/";
 /** Folders in which there is nothing of a deck. */
 const OTHERS = ["dist", "node_modules"];
-/** How deep the files of a deck are at most. */
-const DEPTH = 3;
+/** How deep the files of a deck are at most: `content`, eight folders, and an image. */
+const DEPTH = 10;
+/** The paths of files that may belong to a deck: deep down, only images do. */
+const WANTED = /^([^/]*\/){0,2}[^/]*$|\.(avif|gif|jpe?g|png|svg|webp)$/i;
 /** The maximum size of a file of a deck, in bytes. */
 const BYTES_MAX = 1 << 24;
 /** What the names of locks begin and end with, around the name of a file, and whose they are. */
@@ -51,6 +53,7 @@ export class FolderStore {
     const files = {};
     const gone = new Set(this.seen.keys());
     for await (const [path, handle] of this.walk(this.entry.folder, this.prefix, DEPTH)) {
+      if (!WANTED.test(path)) continue;
       const file = await handle.getFile();
       gone.delete(path);
       if (this.seen.get(path) === file.lastModified || file.size > BYTES_MAX) continue;
