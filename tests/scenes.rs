@@ -877,3 +877,33 @@ fn a_search_for_a_run_goes_on_when_the_budget_is_used_up() {
     let (site, messages) = build(&deck(&scene));
     assert!(site.is_some(), "{messages}");
 }
+
+#[test]
+fn keys_that_have_no_effect_are_warnings() {
+    let plays = "protocol = \"p\"\nstory = [{ say = \"It asks.\", do = \"client 1\" }]\n";
+    for (protocol, keys, expected) in [
+        ("", "dare = \"x\"", "`dare` is ignored"),
+        ("", "never = \"No.\"", "`never` is ignored"),
+        ("", "waits = [\"x\"]", "`waits` is ignored"),
+        ("", "guess = [{ say = \"A\" }]", "`guess` is ignored"),
+        ("", "[[scene.a.guess]]\nsay = \"A\"", "`guess` is ignored"),
+        ("", "faults = []\nlimits = {}", ""),
+        (plays, "demo = [\"client 1\"]", "`demo` is ignored"),
+        (plays, "endings = \"asked\"", "`endings` is ignored"),
+        (
+            plays,
+            "picture = \"lines\"\nchannels = [\"client client\"]",
+            "ignores `channels`",
+        ),
+    ] {
+        let scenes = format!("[scene.a]\ncast = {{ client = 2 }}\n{protocol}{keys}\n");
+        let mut deck = inputs(b"title\tsubtitle\tscene\nA\tB\ta\n", &scenes);
+        let text = "role client\n    n = 0\n    action ask by hand\n        n = 1\n";
+        let files = &mut deck.content.files;
+        files.insert("protocols/p.protocol".to_string(), text.into());
+        let (site, messages) = build(&deck);
+        assert!(site.is_some(), "{messages}");
+        assert!(messages.contains(expected), "{keys}: {messages}");
+        assert_eq!(messages.is_empty(), expected.is_empty(), "{messages}");
+    }
+}

@@ -13,7 +13,7 @@ use crate::scene::numbers::{self, Combination};
 use crate::scene::open::{self, DeckContext};
 use crate::scene::play::Protocols;
 use crate::scene::still::{self, Still};
-use crate::scene::written::{Switches, WrittenPlay};
+use crate::scene::written::{Switches, WrittenPlay, warn_of_ignored};
 use crate::scene::{ClusterBox, Scene, ShownRegister, ValueForm, channels, opening};
 use crate::story::WrittenBeat;
 use crate::table::keyed::{self, Keys, Placed};
@@ -157,6 +157,7 @@ fn play(
 
     let dead: Vec<Actor> = scene.dead.iter().copied().collect();
     let play = open::play(written, &scene.cast, &dead, deck, reader)?;
+    warn_of_ignored(written, &play.program, reader);
     opening::open(scene, play, &written.protocol.place, reader);
 
     if let Some(play) = scene.play.as_ref().filter(|_| has_lines) {
@@ -203,6 +204,10 @@ fn lines(
             "remove them, or `picture`",
         )
     } else {
+        if scene.are_connections_chosen {
+            let message = "a picture with lines ignores `channels`";
+            reader.warning(&picture.place, message, "remove `channels`, or `picture`");
+        }
         return true;
     };
     reader.mistake(&picture.place, message, help);
@@ -268,6 +273,7 @@ fn written_still(keys: &mut Keys<'_>, after: Option<&Placed<String>>) -> Written
 fn written(keys: &mut Keys<'_>) -> Option<WrittenPlay> {
     let protocol = keys.string("protocol");
     let has_protocol = protocol.is_some();
+    let unread = keys.unread();
 
     // Without a protocol, the other keys are read, too, so that they can be reported.
     let written = WrittenPlay {
@@ -319,58 +325,30 @@ fn written(keys: &mut Keys<'_>) -> Option<WrittenPlay> {
             .map(Keys::all_integers)
             .unwrap_or_default(),
     };
-    if has_protocol {
-        return Some(written);
+    if !has_protocol {
+        report_without_protocol(keys, unread);
     }
-
-    if let Some(place) = first_place(&written) {
-        let message = "this scene has no protocol, so it cannot play anything";
-        let help = "add one: `protocol = \"paxos\"`";
-        keys.reader.mistake(place, message, help);
-    }
-    None
+    has_protocol.then_some(written)
 }
 
-/// Where something begins that only a scene with a protocol can have.
-fn first_place(written: &WrittenPlay) -> Option<&Place> {
-    let lists = [
-        &written.faults,
-        &written.start,
-        &written.demo,
-        &written.without,
-        &written.with,
-        &written.values,
-    ];
+/// Without a protocol, earlier versions ignored these keys, so such decks must still build.
+const TOLERATED: [&str; 4] = ["dare", "guess", "never", "waits"];
 
-    let words = [
-        &written.drive,
-        &written.find,
-        &written.endings,
-        &written.reveal,
-    ];
+/// Reports the keys that need a protocol: those of `before` that have been read since.
+fn report_without_protocol(keys: &Keys<'_>, mut before: Vec<Placed<String>>) {
+    before.retain(|key| !keys.has(&key.value));
+    let is_tolerated = |key: &&Placed<String>| TOLERATED.contains(&key.value.as_str());
+    let help = "add one: `protocol = \"paxos\"`";
 
-    let texts = lists
-        .into_iter()
-        .flatten()
-        .chain(words.into_iter().flatten());
-
-    let buttons = written.buttons.iter().map(|button| &button.say.place);
-    let sentences = written.story.iter().map(|beat| &beat.say.place);
-    let numbers = written
-        .limits
-        .iter()
-        .chain(&written.budget)
-        .map(|(name, _)| name)
-        .chain(written.numbers.iter().map(|(name, _)| name));
-
-    texts
-        .map(|text| &text.place)
-        .chain(sentences)
-        .chain(buttons)
-        .chain(numbers.map(|name| &name.place))
-        .chain(written.seeds.iter().map(|seed| &seed.place))
-        .chain(written.switches.places())
-        .next()
+    if let Some(key) = before.iter().find(|key| !is_tolerated(key)) {
+        let message = "this scene has no protocol, so it cannot play anything";
+        keys.reader.mistake(&key.place, message, help);
+        return;
+    }
+    for key in before {
+        let message = format!("this scene has no protocol, so `{}` is ignored", key.value);
+        keys.reader.warning(&key.place, message, help);
+    }
 }
 
 /// Reads one sentence of a story, and what happens during it.

@@ -101,17 +101,6 @@ pub enum Switches {
     All(Place),
 }
 
-impl Switches {
-    /// Where the scene asks for them.
-    pub fn places(&self) -> impl Iterator<Item = &Place> {
-        let (labels, all) = match self {
-            Switches::Of(labels) => (labels.as_slice(), None),
-            Switches::All(place) => (&[][..], Some(place)),
-        };
-        labels.iter().map(|label| &label.place).chain(all)
-    }
-}
-
 /// How much of a scene is searched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct SearchBudget {
@@ -127,6 +116,21 @@ impl Default for SearchBudget {
             states: 130_000,
             orders: 20_000,
         }
+    }
+}
+
+/// Warns about keys that have no effect with the other keys of a scene, or with its protocol.
+pub(super) fn warn_of_ignored(written: &WrittenPlay, program: &Program, reader: &Reader) {
+    if let Some(click) = written.demo.first().filter(|_| !written.story.is_empty()) {
+        let message = "this scene has a `story`, so `demo` is ignored";
+        reader.warning(&click.place, message, "remove one of them");
+    }
+    if let Some(word) = &written.endings
+        && program.outcome.is_none()
+    {
+        let message = "the protocol has no `outcome`, so `endings` is ignored";
+        let help = "name the register that tells runs apart: `outcome learner.request`";
+        reader.warning(&word.place, message, help);
     }
 }
 

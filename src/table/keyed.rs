@@ -217,6 +217,21 @@ impl<'a> Keys<'a> {
             .collect()
     }
 
+    /// The keys that have not been read yet, except those with an empty list or table.
+    pub fn unread(&self) -> Vec<Placed<String>> {
+        let entries = self.entries.iter();
+        let filled = entries.filter(|entry| match entry.value.get_ref() {
+            DeValue::Array(items) => !items.is_empty(),
+            DeValue::Table(table) => !table.is_empty(),
+            _ => true,
+        });
+        let key = |entry: &Entry<'_>| Placed {
+            value: entry.name.get_ref().to_string(),
+            place: self.reader.place(entry.name.span()),
+        };
+        filled.map(key).collect()
+    }
+
     /// Whether there is anything at `name` that has not been read yet.
     pub fn has(&self, name: &str) -> bool {
         self.entries
