@@ -115,6 +115,28 @@ fn images_are_read_from_the_folder_of_the_deck_and_from_folders_inside_it() {
     assert!(output.status.success(), "{:?}", said(&output));
 }
 
+#[test]
+fn images_are_found_in_nested_folders_whatever_else_is_there() {
+    let folder = deck();
+    let content = folder.path().join("content");
+    let check = |path: &str| {
+        let file = content.join(path);
+        fs::create_dir_all(file.parent().expect("it has one")).expect("it can be made");
+        fs::write(file, LEDGER).expect("it can be written");
+        let table = format!("title\tsubtitle\nA\t![a]({path})\n");
+        fs::write(content.join("slides.tsv"), table).expect("it can be written");
+        said(&synod(folder.path(), &["check"])).1
+    };
+    assert_eq!(check("figures/week/a.svg"), "");
+
+    let scan = fs::File::create(content.join("figures/week/scan.png")).expect("it is new");
+    scan.set_len(20 << 20).expect("there is room");
+    assert_eq!(check("1/2/3/4/5/6/7/8/a.svg"), "");
+
+    let messages = check("1/2/3/4/5/6/7/8/9/a.svg");
+    assert!(messages.contains("more than 8 folders deep"), "{messages}");
+}
+
 /// macOS writes the names of files with separate accents, and keyboards do not.
 #[test]
 fn names_of_files_from_a_mac_are_those_that_authors_type() {
@@ -143,6 +165,146 @@ fn a_photo_that_a_drawing_lacks_is_a_warning() {
     let (site, messages) = build(&deck);
     assert!(
         site.is_some() && messages.contains("`ledger.svg` shows `photo.jpg`"),
+        "{messages}"
+    );
+}
+
+/// The first page of a deck with this title and this text, and the messages of its build.
+fn slide(title: &str, text: &str) -> (String, String) {
+    let text = text.replace('"', "\"\"");
+    let table = format!("title\tsubtitle\n{title}\t\"{text}\"\n");
+    let (site, messages) = build(&inputs(table.as_bytes(), ""));
+    let site = site.unwrap_or_else(|| panic!("{messages}"));
+    (page(&site, "index.html"), messages)
+}
+
+#[test]
+fn notes_in_a_block_are_in_no_output() {
+    for notes in [
+        "::: {.notes}<br>Classified<br>:::",
+        "::: notes<br>Classified<br>:::",
+        ":::: {#a .wide .notes} ::::<br>::: tip<br>Classified<br>:::<br>Classified<br>::::",
+        ":::hidden<br>```<br>:::<br>Classified<br>```<br>![Classified](gone.png)<br>:::",
+    ] {
+        let text = format!("Before<br>{notes}<br>After");
+        let table = format!("title\tsubtitle\tmore\tscene\nA\t{text}\t{text}\ta\n");
+        let scenes = format!(
+            "[scene.a]\nprotocol = \"p\"\ncast = {{ client = 1 }}\n\
+             story = [{{ say = \"{text}\", do = \"client 1\" }}]\n"
+        );
+        let mut deck = inputs(table.as_bytes(), &scenes);
+        deck.extras.single = true;
+        let protocol = "role client\n    n = 0\n    action ask by hand\n        n = 1\n";
+        let settings = "title = \"A\"\naddress = \"https://example.org/\"\n";
+        let german = format!("text\ttranslation\n{text}\tVorher<br>{notes}<br>After\n");
+        deck.content.files.extend([
+            ("deck.toml".to_string(), settings.into()),
+            ("protocols/p.protocol".to_string(), protocol.into()),
+            ("translations/de.tsv".to_string(), german.into()),
+        ]);
+
+        let (site, messages) = build(&deck);
+        let site = site.unwrap_or_else(|| panic!("{messages}"));
+        assert!(messages.contains("this block is left out"), "{messages}");
+        let files = site.all_files();
+        assert!(files["de/index.html"].text().contains("<p>Vorher</p>"));
+        assert!(files["index.html"].text().contains("<p>After</p>"));
+        for (name, file) in files {
+            assert!(!file.text().contains("Classified"), "{name}: {notes}");
+        }
+    }
+}
+
+#[test]
+fn markup_of_other_programs_that_may_be_text_stays_with_a_warning() {
+    for (title, text, expected) in [
+        ("A", "Why?<br>???<br>Shown", "speaker notes"),
+        ("A", "- Why?<br>Note: Shown", "speaker notes"),
+        ("A", "Why? \\note{Shown}", "speaker notes"),
+        ("A", "Why? [Shown]{.notes}", "speaker notes"),
+        ("A", "Why? ::: notes Shown :::", "speaker notes"),
+        ("A", "Why?<br>[//]: # (Shown)", "a comment"),
+        ("A", "Why? <!– Shown –>", "a comment"),
+        ("A <!-- Shown -->", "", "a comment"),
+        ("A <aside class='notes'>Shown</aside>", "", "speaker notes"),
+        ("Shown {visibility=hidden}", "", "hidden content"),
+        ("A", "::: {.fragment}<br>Shown<br>:::", "line is ignored"),
+        ("A", "Why?<br><br>. . .<br><br>Shown", "a pause"),
+        ("A", "> [!TIP]<br>> Shown", "a box"),
+        ("A", "It is ==Shown==.", "a highlight"),
+        ("A", "| Shown |<br>|—-|", "part of a table"),
+        ("A", "| a |<br>|---|<br>| Shown | lost |", "more cells"),
+    ] {
+        let (page, messages) = slide(title, text);
+        assert!(page.contains("Shown"), "{title} {text}");
+        assert!(messages.contains(expected), "{title} {text}: {messages}");
+    }
+}
+
+#[test]
+fn ordinary_text_is_not_taken_for_notes() {
+    for text in [
+        "**Note:** Shown",
+        "Take note: Shown. Why???",
+        "Shown<br>???",
+        "Why?<br>\\???<br>Shown",
+        "Shown if a == b and c==d or d==e",
+        "`::: notes`, `\\pause` and $\\begin{matrix} a \\end{matrix}$ are Shown",
+        "```<br>::: notes<br>Note: Shown<br>```",
+        "~~~<br>::: notes<br>Shown<br>~~~",
+        ":::: columns<br>::: column<br>Shown<br>:::<br>::::",
+        "| a | b |<br>|---|---|<br>| Shown |<br>| 1 | `x` |",
+    ] {
+        let (page, messages) = slide("Note: a title", text);
+        assert!(page.contains("Shown"), "{text}");
+        assert_eq!(messages, "", "{text}");
+    }
+}
+
+#[test]
+fn notes_in_html_are_errors_that_name_the_column_for_notes() {
+    for text in ["<aside class='notes'>a</aside>", "a <!-- b -->"] {
+        let (site, messages) = build(&with_ledger(&[text], ""));
+        assert!(site.is_none(), "{text}");
+        assert!(messages.contains("the column `notes`"), "{messages}");
+    }
+}
+
+#[test]
+fn punctuation_in_commands_stays_as_it_is_typed() {
+    for (text, expected) in [
+        ("Run synod --open.", "Run synod --open."),
+        ("--open (-o/--out) \"--all\"", "--open (-o/--out) “--all”"),
+        ("a --> b <-- c, i--;", "a --&gt; b &lt;-- c, i--;"),
+        ("go test ./... waits...", "go test ./... waits…"),
+        ("--by=\"Ada L\" is \"it\"", "--by=\"Ada L\" is “it”"),
+        (
+            "a -- b, 1--5, Chandy--Lamport",
+            "a – b, 1–5, Chandy–Lamport",
+        ),
+        ("a---b, \"a\"--b, *a*--b", "a—b, “a”–b, <em>a</em>–b"),
+    ] {
+        let (page, _) = slide("A", text);
+        assert!(page.contains(&format!("<p>{expected}</p>")), "{text}");
+    }
+}
+
+#[test]
+fn points_on_one_line_stay_points_in_a_cell_with_several_lines() {
+    let (page, _) = slide("A", "Ask:<br>- one<br>- two\n- three");
+    let points = "<li>one</li>\n<li>two</li>\n<li>three</li>";
+    assert!(page.contains(points));
+}
+
+#[test]
+fn what_a_slide_cannot_show_is_a_warning() {
+    let (site, messages) = build(&inputs(b"title\tsubtitle\tmore\n\t\tDetails\n", ""));
+    assert!(site.is_some(), "{messages}");
+    assert!(messages.contains("ignores the column `more`"), "{messages}");
+
+    let (_, messages) = build(&with_ledger(&["- ![a](ledger.svg \"Below\")"], ""));
+    assert!(
+        messages.contains("not shown below this image"),
         "{messages}"
     );
 }

@@ -8,10 +8,12 @@
 use crate::deck::ROLES;
 use crate::deck::code::{coloured, escaped};
 use crate::deck::filler::clean;
+use crate::deck::foreign::{self, Warning};
 use crate::deck::formula;
 use crate::deck::image::Image;
 use crate::deck::markdown::{self, Markdown};
 use crate::deck::pasted::COLUMN;
+use crate::deck::punctuation::Punctuation;
 use crate::deck::quotes::Quotes;
 use crate::deck::sanitizer::Sanitizer;
 use crate::deck::web;
@@ -121,6 +123,16 @@ pub enum Images {
     Apart,
 }
 
+/// What a text is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Caption,
+    /// A title, or another single line.
+    Line,
+    /// Notes for the speaker.
+    Notes,
+}
+
 /// Stands for an image until the text around it is sanitized. No text contains this character.
 const IMAGE: char = '\u{3}';
 
@@ -132,17 +144,23 @@ pub fn read(
     diagnostics: &mut Diagnostics,
 ) -> Caption {
     let cell = &captions.translated(cell);
-    let markdown = Markdown::of(cell.text);
+    let lines = markdown::lines_of(cell.text);
+    let (public, warnings) = foreign::without_notes(&lines);
+    diagnostics.extend(warnings.into_iter().map(|warning| {
+        Diagnostic::warning(cell.place_of(warning.range), warning.message).help(warning.help)
+    }));
+
+    let markdown = Markdown::of(&public);
     let apart = (images == Images::Apart && !markdown.text.contains(COLUMN)).then(String::new);
 
-    read_as(cell, &markdown, false, apart, captions, diagnostics).unwrap_or_default()
+    read_as(cell, &markdown, Kind::Caption, apart, captions, diagnostics).unwrap_or_default()
 }
 
 /// Reads a text that is a single line, such as a title. What cannot be read stays as it is written.
 pub fn line(cell: &Cell<'_>, captions: &Captions<'_>, diagnostics: &mut Diagnostics) -> Caption {
     let cell = &captions.translated(cell);
     let markdown = Markdown::line(cell.text);
-    let line = read_as(cell, &markdown, true, None, captions, diagnostics);
+    let line = read_as(cell, &markdown, Kind::Line, None, captions, diagnostics);
     let Some(mut line) = line else {
         return as_text(cell);
     };
@@ -165,7 +183,7 @@ pub fn notes(cell: &Cell<'_>, captions: &Captions<'_>, diagnostics: &mut Diagnos
     };
 
     let markdown = Markdown::of(cell.text);
-    let notes = read_as(&cell, &markdown, true, None, captions, diagnostics);
+    let notes = read_as(&cell, &markdown, Kind::Notes, None, captions, diagnostics);
     let text = markdown::with_line_breaks(cell.text).into_owned();
     Caption {
         text,
@@ -183,12 +201,11 @@ fn as_text(cell: &Cell<'_>) -> Caption {
     }
 }
 
-/// Reads a text. `None` if it is nested too deeply. If it is `lenient`, what cannot be read stays
-/// as it is written.
+/// Reads a text. `None` if it is nested too deeply.
 fn read_as(
     cell: &Cell<'_>,
     markdown: &Markdown,
-    is_lenient: bool,
+    kind: Kind,
     apart: Option<String>,
     captions: &Captions<'_>,
     diagnostics: &mut Diagnostics,
@@ -201,7 +218,8 @@ fn read_as(
         cell,
         captions,
         markdown,
-        is_lenient,
+        kind,
+        punctuation: Punctuation::default(),
         quotes: Quotes::of(captions.language),
         open: Vec::new(),
         notes: Vec::new(),
@@ -211,6 +229,7 @@ fn read_as(
         depth: 0,
         number: None,
         left: [None; 2],
+        cell_end: 0,
         text: String::with_capacity(cell.text.len()),
         inside: Vec::new(),
         apart,
@@ -244,9 +263,8 @@ struct Reader<'a> {
     cell: &'a Cell<'a>,
     captions: &'a Captions<'a>,
     markdown: &'a Markdown,
-    /// Whether earlier versions showed such a text as it is written. What cannot be read then stays
-    /// so, with a warning.
-    is_lenient: bool,
+    kind: Kind,
+    punctuation: Punctuation,
     quotes: Quotes,
     /// The tags of words that are currently open.
     open: Vec<(&'static str, Range<usize>)>,
@@ -263,6 +281,8 @@ struct Reader<'a> {
     number: Option<u64>,
     /// Where a `$` and a `![` are that the parser has left as they were.
     left: [Option<usize>; 2],
+    /// Where the last cell of a table ended.
+    cell_end: usize,
     /// The text without markup.
     text: String,
     /// The images that [`IMAGE`] stands for, as HTML.
@@ -273,27 +293,31 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
+    /// Whether earlier versions showed such a text as it is written. What cannot be read then stays
+    /// so, with a warning.
+    fn is_lenient(&self) -> bool {
+        self.kind != Kind::Caption
+    }
+
     /// The text as events for the HTML writer. `None` if it is nested too deeply.
     fn events(&mut self) -> Option<Vec<Event<'a>>> {
         let mut options = Options::ENABLE_TABLES
             | Options::ENABLE_MATH
             | Options::ENABLE_STRIKETHROUGH
             | Options::ENABLE_FOOTNOTES;
-        options.set(Options::ENABLE_SMART_PUNCTUATION, !self.is_lenient);
+        options.set(Options::ENABLE_SMART_PUNCTUATION, !self.is_lenient());
         let mut parser = Parser::new_ext(&self.markdown.text, options).into_offset_iter();
         let mut events: Vec<Event<'a>> = Vec::new();
 
         while let Some((event, range)) = parser.next() {
-            if self.is_lenient && !self.is_readable(&event, &range) {
+            if self.is_lenient() && !self.is_readable(&event, &range) {
                 if let Event::Start(_) = event {
                     // What is inside it stays as it is written, too.
                     self.depth += 1;
                     self.inner(&mut parser);
                 }
 
-                let written = clean(&self.markdown.text[range]).into_owned();
-                self.text.push_str(&written);
-                push(&mut events, Event::Text(written.into()));
+                push(&mut events, self.as_typed(range));
                 continue;
             }
 
@@ -351,19 +375,34 @@ impl<'a> Reader<'a> {
         Some(events)
     }
 
+    /// Markup that is shown as text.
+    fn as_typed(&mut self, range: Range<usize>) -> Event<'a> {
+        self.check_foreign(range.clone());
+        let typed = clean(&self.markdown.text[range]).into_owned();
+        self.text.push_str(&typed);
+        Event::Text(typed.into())
+    }
+
+    /// The punctuation at this range as it was typed, if it must not become typographic.
+    fn literal(&mut self, range: &Range<usize>) -> Option<&'a str> {
+        let text = self.markdown.text.as_str();
+        let is_literal = self.punctuation.is_literal(text, range.clone());
+        is_literal.then(|| &text[range.clone()])
+    }
+
     /// Reads everything inside an element that has just begun, as text.
     fn inner(&mut self, parser: &mut impl Iterator<Item = (Event<'a>, Range<usize>)>) -> String {
         self.depth -= 1;
         let (mut text, mut depth) = (String::new(), 1);
-        for (event, _) in parser {
+        for (event, range) in parser {
             match event {
                 Event::Start(_) => depth += 1,
                 Event::End(_) if depth == 1 => break,
                 Event::End(_) => depth -= 1,
-                Event::Text(words)
-                | Event::Code(words)
-                | Event::InlineMath(words)
-                | Event::DisplayMath(words) => text.push_str(&words),
+                Event::Text(words) => text.push_str(self.literal(&range).unwrap_or(&words)),
+                Event::Code(words) | Event::InlineMath(words) | Event::DisplayMath(words) => {
+                    text.push_str(&words)
+                }
                 Event::SoftBreak | Event::HardBreak => text.push(' '),
                 _ => {}
             }
@@ -423,10 +462,14 @@ impl<'a> Reader<'a> {
             // Captions have none, and notes need no outline.
             Event::Start(Tag::Heading { .. }) => Event::Start(Tag::Paragraph),
             Event::End(TagEnd::Heading(_)) => Event::End(TagEnd::Paragraph),
-            Event::Text(mark) if matches!(&self.markdown.text[range.clone()], "\"" | "'") => {
-                let after = self.markdown.text[range.end..].chars().next();
-                Event::Text(self.quotes.mark(&mark, after).map_or(mark, CowStr::from))
-            }
+            Event::Text(words) => Event::Text(match self.literal(range) {
+                Some(typed) => typed.into(),
+                None if matches!(&self.markdown.text[range.clone()], "\"" | "'") => {
+                    let after = self.markdown.text[range.end..].chars().next();
+                    self.quotes.mark(&words, after).map_or(words, CowStr::from)
+                }
+                None => words,
+            }),
             event => to_page(in_colour(event, self.captions.roles), self.captions),
         };
 
@@ -491,6 +534,11 @@ impl<'a> Reader<'a> {
         let mut html = image.html(described);
         // Only its paragraph is open.
         let Some(apart) = self.apart.as_mut().filter(|_| self.depth == 1) else {
+            if !written.title.is_empty() {
+                let message = "the words in quotation marks are not shown below this image";
+                let help = "in lists, tables, columns and `more`, write them as a line of text";
+                self.warn(range, message, help);
+            }
             self.inside.push(html);
             return Some(Event::Text(IMAGE.into()));
         };
@@ -584,7 +632,7 @@ impl<'a> Reader<'a> {
         match event {
             Event::InlineHtml(html) | Event::Html(html) => self.html(html, range),
             Event::Start(Tag::Link { .. } | Tag::Heading { .. }) | Event::Rule
-                if self.is_lenient => {}
+                if self.is_lenient() => {}
             Event::Start(Tag::Link {
                 link_type: LinkType::Email,
                 ..
@@ -602,9 +650,56 @@ impl<'a> Reader<'a> {
                 "a caption cannot contain a horizontal line",
                 "start the caption with a word",
             ),
-            Event::Text(_) => self.left_over(range),
+            Event::Text(_) => {
+                self.check_foreign(range.clone());
+                self.left_over(range);
+            }
             Event::End(TagEnd::Paragraph) => self.finish(),
+            Event::End(TagEnd::TableCell) => self.cell_end = range.end,
+            Event::End(TagEnd::TableRow) => self.check_row_end(range.end),
             _ => {}
+        }
+    }
+
+    /// Warns about the cells that the parser drops from a row that is longer than the header.
+    fn check_row_end(&mut self, end: usize) {
+        let rest = self
+            .markdown
+            .text
+            .get(self.cell_end..end)
+            .unwrap_or_default();
+        if rest.contains(|sign: char| sign != '|' && !sign.is_whitespace()) {
+            let message = "this row has more cells than the first one, so these are left out";
+            let help = "add a column to the first two lines; for a `|` in a cell, write `\\|`";
+            self.warn(
+                self.cell_end..self.cell_end + rest.trim_end().len(),
+                message,
+                help,
+            );
+        }
+    }
+
+    /// Warns about the markup of other programs in running text that readers see.
+    fn check_foreign(&mut self, range: Range<usize>) {
+        if self.kind == Kind::Notes {
+            return;
+        }
+        let text = self.markdown.text.as_str();
+        // Only the cells of slides are pasted from other programs line by line.
+        let has_lines = self.kind == Kind::Caption && self.captions.keeps_lines;
+        let line = has_lines.then(|| foreign::at_line_start(text, range.start));
+
+        for warning in line
+            .flatten()
+            .into_iter()
+            .chain(foreign::in_text(text, range))
+        {
+            let Warning {
+                range,
+                message,
+                help,
+            } = warning;
+            self.warn(range, message, help);
         }
     }
 
@@ -718,9 +813,14 @@ impl<'a> Reader<'a> {
         }
     }
 
+    fn warn(&mut self, range: Range<usize>, message: impl Into<String>, help: impl Into<Help>) {
+        let warning = Diagnostic::warning(self.place(range), message);
+        self.diagnostics.push(warning.help(help));
+    }
+
     fn mistake(&mut self, range: Range<usize>, message: impl Into<String>, help: impl Into<Help>) {
         let mistake = Diagnostic::mistake(self.place(range), message).help(help);
-        let severity = if self.is_lenient {
+        let severity = if self.is_lenient() {
             Severity::Warning
         } else {
             mistake.severity
@@ -921,6 +1021,10 @@ fn to_page<'e>(event: Event<'e>, captions: &Captions<'_>) -> Event<'e> {
 
 /// What to write instead of a tag that people know from HTML.
 fn instead_of(tag: &str) -> Option<&'static str> {
+    let tag = tag.trim_start();
+    if tag.starts_with("<!--") || tag.contains("aside") && tag.contains("notes") {
+        return Some(foreign::MOVE_NOTES);
+    }
     let name = tag
         .trim_start_matches(['<', '/'])
         .split(|letter: char| !letter.is_ascii_alphanumeric())

@@ -15,7 +15,8 @@
 //! cannot contain.
 
 use crate::deck::filler::SPACE;
-use crate::deck::{pasted, web};
+use crate::deck::pasted::{self, CodeFence};
+use crate::deck::web;
 use crate::table::cells::NO_BREAK_SPACE;
 use std::borrow::Cow;
 use std::ops::Range;
@@ -34,12 +35,7 @@ pub struct Markdown {
 impl Markdown {
     /// The text of a cell for the parser.
     pub fn of(cell: &str) -> Markdown {
-        // A text with lines of its own may have a `<br>` inside a table.
-        let lines = if cell.contains('\n') {
-            Cow::Borrowed(cell)
-        } else {
-            with_line_breaks(cell)
-        };
+        let lines = lines_of(cell);
         let lines = pasted::with_formulas(&lines);
         let mut markdown = Markdown::empty(lines.len());
 
@@ -131,6 +127,49 @@ impl Markdown {
     pub fn in_cell(&self, at: usize) -> usize {
         at - self.added.partition_point(|added| *added < at)
     }
+}
+
+/// The ways to write a line break in HTML.
+const BREAKS: [&str; 3] = ["<br>", "<br/>", "<br />"];
+
+/// A cell in which each `<br>` that ends a line is a line break. All positions stay the same.
+///
+/// If the cell has lines of its own, a `<br>` may be part of a table cell or of code. There it ends
+/// a line only among points or marks that are written on one line.
+pub fn lines_of(cell: &str) -> Cow<'_, str> {
+    if !cell.contains('\n') || !cell.contains("<br") {
+        return with_line_breaks(cell);
+    }
+
+    let mut fence = CodeFence::default();
+    let lines = cell.split_inclusive('\n').map(|line| {
+        let is_literal = fence.contains(line) || line.contains('|');
+        let broken = with_line_breaks(line);
+        if !is_literal && broken.lines().skip(1).any(begins_block) {
+            broken
+        } else {
+            line.into()
+        }
+    });
+    Cow::Owned(lines.collect())
+}
+
+/// Whether a line begins with the marker of a point, or with the `:::` of Pandoc.
+fn begins_block(line: &str) -> bool {
+    let marker = line.split_whitespace().next().unwrap_or_default();
+    let is_number = |digits: &str| digits.parse::<u32>().is_ok();
+    ["-", "*", "+"].contains(&marker)
+        || marker.strip_suffix('.').is_some_and(is_number)
+        || marker.starts_with(":::")
+}
+
+/// A cell with the same meaning as a text that an author can edit line by line.
+pub fn with_newlines(cell: &str) -> String {
+    if cell.contains('\n') {
+        return cell.to_string();
+    }
+    let replace = |text: String, tag: &&str| text.replace(tag, "\n");
+    BREAKS.iter().fold(cell.to_string(), replace)
 }
 
 /// Replaces each `<br>` with a Markdown line break of the same length in bytes, so that all other

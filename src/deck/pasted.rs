@@ -38,6 +38,35 @@ impl<'a> Line<'a> {
     }
 }
 
+/// Follows a text line by line to tell which lines are fenced code.
+#[derive(Default)]
+pub struct CodeFence {
+    /// The character and the length of the fence that is open.
+    open: Option<(char, usize)>,
+}
+
+impl CodeFence {
+    /// Whether the next line is code, or a fence around it.
+    pub fn contains(&mut self, line: &str) -> bool {
+        let line = line.trim_start();
+        let Some(sign) = line.chars().next().filter(|sign| matches!(sign, '`' | '~')) else {
+            return self.open.is_some();
+        };
+        let rest = line.trim_start_matches(sign);
+        let length = line.len() - rest.len();
+
+        match self.open {
+            None if length < 3 || rest.contains(sign) => return false,
+            None => self.open = Some((sign, length)),
+            Some((open, least)) if sign == open && length >= least && rest.trim().is_empty() => {
+                self.open = None;
+            }
+            Some(_) => {}
+        }
+        true
+    }
+}
+
 /// The lines of a text as Markdown.
 pub fn lines(text: &str) -> Vec<Line<'_>> {
     let has_dashes = text.lines().filter(|line| is_point(line, DASHES)).count() > 1;
@@ -48,12 +77,11 @@ pub fn lines(text: &str) -> Vec<Line<'_>> {
     };
     // Each program has a sign of its own for the points inside a point.
     let mut levels: Vec<char> = Vec::new();
-    let mut is_code = false;
+    let mut fence = CodeFence::default();
 
     text.split_inclusive('\n')
         .map(|line| {
-            is_code ^= line.trim_start().starts_with("```");
-            if is_code {
+            if fence.contains(line) {
                 return Line::as_written(line);
             }
             if let Some(text) = column(line) {

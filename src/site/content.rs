@@ -407,8 +407,11 @@ fn say_all(
         scene.typeset(&about, &mut |written| {
             let Caption { html, text, .. } = sentence(written, captions, diagnostics);
             // Without markup, a formula consists of its characters, and an image is left out.
-            let has_other_text =
-                html.contains("<math") || html.contains("<img") || captions.translation.is_some();
+            // So are speaker notes.
+            let has_other_text = html.contains("<math")
+                || html.contains("<img")
+                || written.value.contains(":::")
+                || captions.translation.is_some();
             (html, has_other_text.then_some(text))
         });
     }

@@ -53,6 +53,7 @@ pub fn unseen(
     diagnostics: &mut Diagnostics,
 ) {
     dead_ends(deck, diagnostics);
+    cover(&deck.slides[0], by_slide[0], diagnostics);
     for (slide, scene) in deck.slides.iter().zip(by_slide) {
         caption(slide, *scene, diagnostics);
         at_once(slide, *scene, diagnostics);
@@ -297,6 +298,29 @@ fn is_absolute(answer: &Answer) -> bool {
     let text = answer.say.value.to_lowercase();
     let mut words = text.split(|letter: char| !letter.is_alphanumeric());
     words.any(|word| ABSOLUTE.contains(&word))
+}
+
+/// Warns about what the first slide does not show if it is a cover.
+fn cover(first: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
+    if !first.title.text.is_empty() {
+        return;
+    }
+    let has = |part: fn(&Play) -> bool| scene.and_then(|it| it.play.as_ref()).is_some_and(part);
+    let parts = [
+        ("the column `more`", !first.more.html.is_empty()),
+        ("`guess`", has(|play| !play.answers.is_empty())),
+        ("`buttons`", has(|play| !play.buttons.is_empty())),
+        (
+            "`dare`",
+            has(|play| play.find.as_ref().is_some_and(|find| find.is_dare)),
+        ),
+    ];
+
+    for (part, _) in parts.into_iter().filter(|(_, is_there)| *is_there) {
+        let message = format!("a first slide without a title is the cover, which ignores {part}");
+        let help = "give this slide a title, or insert an empty cover above it";
+        diagnostics.push(Diagnostic::warning(first.place.clone(), message).help(help));
+    }
 }
 
 fn dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {

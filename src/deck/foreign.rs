@@ -1,0 +1,217 @@
+//! Turns the markup of other programs for slides into warnings, and removes their speaker notes.
+//!
+//! Only a block that says it is hidden is removed. Anything that could also be ordinary text, such
+//! as a line that begins with `Note:`, stays on the slide and gets a warning.
+
+use crate::deck::filler::{LETTER, SPACE};
+use crate::deck::pasted::CodeFence;
+use std::borrow::Cow;
+use std::ops::Range;
+
+/// Markup that does not do what its author expects.
+pub struct Warning {
+    /// Its position in the text.
+    pub range: Range<usize>,
+    /// What readers get instead.
+    pub message: String,
+    /// What to write.
+    pub help: &'static str,
+}
+
+/// The classes of the blocks that Pandoc and Quarto keep from the audience.
+const HIDDEN: [&str; 4] = ["notes", "speaker-notes", "hidden", "content-hidden"];
+
+/// What to do with a text for the speaker.
+pub const MOVE_NOTES: &str = "if it is for the speaker, move it to the column `notes`";
+const LIKE_NOTES: &str = "if it is for the speaker, move it to the column `notes`; if it is for \
+                          readers, write it in bold: `**Note:**`";
+const LIKE_COMMENT: &str = "if it is for the speaker, move it to the column `notes`; if it is for \
+                            readers, put a backslash before the sign";
+const HIDE: &str =
+    "move notes to the column `notes`; to hide a slide, write 1 in its column `hidden`";
+const PAUSE: &str = "remove it; with 1 in the column `onebyone`, points appear one by one";
+
+/// Replaces the hidden blocks of a text, such as `::: notes`, with spaces, so that everything else
+/// keeps its position. Warns about them, and about other blocks whose marks are ignored.
+pub fn without_notes(text: &str) -> (Cow<'_, str>, Vec<Warning>) {
+    if !text.contains(":::") {
+        return (text.into(), Vec::new());
+    }
+
+    let (mut public, mut warnings) = (String::with_capacity(text.len()), Vec::new());
+    let mut code = CodeFence::default();
+    // The number of open blocks, counted from the outermost hidden one.
+    let mut depth = 0_usize;
+
+    for line in text.split_inclusive('\n') {
+        let mark = line.trim();
+        let is_fence = !code.contains(line) && mark.starts_with(":::");
+        let attributes = mark.trim_matches([':', ' ']);
+        let opens = is_fence && !attributes.is_empty();
+        let hides = depth > 0 || opens && is_hidden(attributes);
+
+        if opens && depth == 0 && (hides || !attributes.contains("column")) {
+            let start = public.len() + line.len() - line.trim_start().len();
+            warnings.push(about_block(start..start + mark.len(), hides));
+        }
+        if hides {
+            let blank = line
+                .bytes()
+                .map(|byte| if byte == b'\n' { '\n' } else { ' ' });
+            public.extend(blank);
+        } else {
+            public.push_str(line);
+        }
+
+        if hides && is_fence {
+            depth = if opens { depth + 1 } else { depth - 1 };
+        }
+    }
+    (public.into(), warnings)
+}
+
+/// Whether a block with these attributes is hidden: `notes`, or `{#id .notes}`.
+fn is_hidden(attributes: &str) -> bool {
+    let attributes = attributes.to_lowercase();
+    // Quarto hides such a block only in some formats.
+    if attributes.contains("when-") || attributes.contains("unless-") {
+        return false;
+    }
+
+    let mut words = attributes
+        .split([' ', '{', '}'])
+        .filter(|it| !it.is_empty());
+    let first = words.next().map(|word| word.trim_start_matches('.'));
+    let mut classes = first
+        .into_iter()
+        .chain(words.filter_map(|word| word.strip_prefix('.')));
+    classes.any(|class| HIDDEN.contains(&class))
+}
+
+fn about_block(range: Range<usize>, is_hidden: bool) -> Warning {
+    let (message, help) = if is_hidden {
+        (
+            "this block is left out, up to its closing `:::` or the end of the text",
+            MOVE_NOTES,
+        )
+    } else {
+        (
+            "this line is ignored, and readers see the block below it as ordinary text",
+            "remove the lines with `:::`; move what readers must not see to the column `notes`",
+        )
+    };
+    Warning {
+        range,
+        message: message.to_string(),
+        help,
+    }
+}
+
+/// Checks the line in which running text begins at `start`, if nothing stands before that.
+pub fn at_line_start(text: &str, start: usize) -> Option<Warning> {
+    let before = text[..start].trim_end_matches([' ', '>', LETTER, SPACE]);
+    if !before.is_empty() && !before.ends_with('\n') {
+        return None;
+    }
+    let (line, below) = text[start..]
+        .split_once('\n')
+        .unwrap_or((&text[start..], ""));
+    let line = line.trim_end();
+    let has_more = || !below.trim().is_empty();
+    let begins = |marks: &[&str]| marks.iter().any(|mark| starts_with(line, mark));
+
+    let (meaning, help) = match line {
+        "???" if has_more() => ("the start of speaker notes", LIKE_COMMENT),
+        ". . ." | "--" if has_more() => ("a pause", PAUSE),
+        "exclude: true" | "hide: true" | "disabled: true" => ("a hidden slide", HIDE),
+        _ if begins(&["note:", "notes:", "speaker note:", "speaker notes:"]) => {
+            ("the start of speaker notes", LIKE_NOTES)
+        }
+        _ if begins(&["% ", "%%", "^ ", "[//]:", "[comment]:"]) => ("a comment", LIKE_COMMENT),
+        _ if begins(&["[!"]) && line.contains(']') => (
+            "a box",
+            "begin the quotation with a bold word: `> **Note**`",
+        ),
+        _ if is_corrected_rule(line) => (
+            "part of a table",
+            "autocorrection has replaced its hyphens; write `|---|---|`",
+        ),
+        _ => return None,
+    };
+    Some(shown_as_typed(start..start + line.len(), meaning, help))
+}
+
+/// Whether a line is the second one of a table, in which `--` has become a dash.
+fn is_corrected_rule(line: &str) -> bool {
+    line.chars().all(|sign| "|-–—: ".contains(sign))
+        && line.contains('|')
+        && line.contains(['–', '—'])
+}
+
+/// Marks within a line, with what they mean elsewhere and what to write instead.
+const INLINE: [(&[&str], &str, &str); 5] = [
+    (
+        &["\\note{", "\\note[", "{.notes", "::: notes", "<aside"],
+        "speaker notes",
+        MOVE_NOTES,
+    ),
+    // Autocorrection turns the hyphens of a comment into a dash.
+    (&["<!--", "<!–", "<!—"], "a comment", MOVE_NOTES),
+    (
+        &["{.hidden", "{.content-hidden", "{visibility="],
+        "hidden content",
+        HIDE,
+    ),
+    (&["\\pause"], "a pause", PAUSE),
+    (
+        &["\\begin{"],
+        "LaTeX",
+        "put a formula between `$$` and `$$`; write lists and tables in Markdown",
+    ),
+];
+
+/// Checks a range of running text.
+pub fn in_text(text: &str, range: Range<usize>) -> impl Iterator<Item = Warning> {
+    let bytes = text.as_bytes();
+    let starts = range.filter(|at| matches!(bytes[*at], b'\\' | b'{' | b':' | b'<' | b'='));
+
+    starts.filter_map(move |at| {
+        let (before, rest) = text.split_at(at);
+        if before.ends_with('\\') {
+            return None;
+        }
+        if let Some(length) = highlight(before, rest) {
+            let help = "write it in bold: `**word**`";
+            return Some(shown_as_typed(at..at + length, "a highlight", help));
+        }
+        INLINE.iter().find_map(|(marks, meaning, help)| {
+            let mark = marks.iter().find(|mark| rest.starts_with(**mark))?;
+            Some(shown_as_typed(at..at + mark.len(), meaning, help))
+        })
+    })
+}
+
+/// The length of the `==highlight==` with which `rest` begins. A comparison is none.
+fn highlight(before: &str, rest: &str) -> Option<usize> {
+    let inner = rest.strip_prefix("==")?;
+    let is_apart = before.is_empty() || before.ends_with(char::is_whitespace);
+    if !is_apart || !inner.starts_with(char::is_alphanumeric) {
+        return None;
+    }
+    let (words, after) = inner.split_once("==")?;
+    let is_closed = !words.ends_with(' ') && !after.starts_with(char::is_alphanumeric);
+    (is_closed && !words.contains('\n')).then_some(words.len() + 4)
+}
+
+fn starts_with(line: &str, mark: &str) -> bool {
+    let start = line.as_bytes().get(..mark.len());
+    start.is_some_and(|start| start.eq_ignore_ascii_case(mark.as_bytes()))
+}
+
+fn shown_as_typed(range: Range<usize>, meaning: &str, help: &'static str) -> Warning {
+    Warning {
+        range,
+        message: format!("other programs read this as {meaning}, but here readers see it as text"),
+        help,
+    }
+}

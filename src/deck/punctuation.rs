@@ -1,0 +1,60 @@
+//! Turns typographic punctuation back into what was typed, where it is part of a command or of
+//! code: `--open`, `i--`, `a --> b`, `./...`, `name="x"`.
+
+use crate::deck::filler::{LETTER, SPACE};
+use std::ops::Range;
+
+/// Follows the punctuation of one text.
+#[derive(Default)]
+pub struct Punctuation {
+    /// The straight quotation mark that is open.
+    open: Option<char>,
+}
+
+impl Punctuation {
+    /// Whether this range of a text is punctuation that must stay as it was typed.
+    pub fn is_literal(&mut self, text: &str, range: Range<usize>) -> bool {
+        let mark = &text[range.clone()];
+        if !matches!(mark, "--" | "---" | "----" | "..." | "\"" | "'") {
+            return false;
+        }
+        let before = text[..range.start].trim_end_matches([LETTER, SPACE]);
+        let after = text[range.end..].trim_start_matches([LETTER, SPACE]);
+
+        match mark {
+            "..." => before.ends_with('/') || after.starts_with('/'),
+            "\"" | "'" => {
+                let sign = mark.chars().next();
+                let closes = self.open.take_if(|open| Some(*open) == sign).is_some();
+                if !closes && self.open.is_none() && before.ends_with('=') {
+                    self.open = sign;
+                }
+                closes || self.open.is_some()
+            }
+            _ => {
+                is_arrow(before, after)
+                    || mark == "--" && (is_flag(before, after) || is_decrement(before, after))
+            }
+        }
+    }
+}
+
+fn is_arrow(before: &str, after: &str) -> bool {
+    before.ends_with('<') || after.starts_with('>')
+}
+
+/// Whether hyphens begin a word, or an alternative as in `-o/--open`.
+fn is_flag(before: &str, after: &str) -> bool {
+    let before = before.trim_end_matches(['"', '\'', '“', '„', '‘', '«', '*', '_', LETTER, SPACE]);
+    let is_inside = |sign: char| {
+        // Chinese and Japanese have no space before a flag.
+        sign.is_alphanumeric() && sign < '\u{2E80}' || ".,!?%)]$`”’»".contains(sign)
+    };
+    after.starts_with(|sign: char| sign.is_ascii_alphabetic()) && !before.ends_with(is_inside)
+}
+
+fn is_decrement(before: &str, after: &str) -> bool {
+    let is_end = |sign: char| sign.is_whitespace() || ";,.)]".contains(sign);
+    before.ends_with(|sign: char| sign.is_ascii_alphabetic() || sign == ']')
+        && after.chars().next().is_none_or(is_end)
+}
