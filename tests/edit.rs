@@ -737,17 +737,20 @@ fn a_moment_becomes_a_question_an_opening_or_a_way() {
     let moves: Vec<&Value> = moves.filter(|it| it["is_move"] == true).collect();
     assert_eq!(moves.len(), 1, "{way}");
 
-    // Readers see this run.
+    // Readers see this run on a new slide, because this one has a story and a question.
+    let before = scenes();
     let shown = json!({
         "do": "mean", "page": "one.html", "reading": reading, "meaning": "goal", "is_shown": true,
     });
     let answer = watched.answer(&shown);
-    assert!(answer["saved"].is_string(), "{answer}");
-    assert!(
-        scenes().contains("find = \"once_server_1_state_busy\""),
-        "{}",
-        scenes()
-    );
+    let place = answer["saved"].as_str().unwrap_or_default();
+    assert!(place.contains("a new slide"), "{answer}");
+    let now = scenes();
+    let added = now.strip_prefix(&before).unwrap_or_else(|| panic!("{now}"));
+    let find = "server = 1 }\nfind = \"once_server_1_state_busy\"\n";
+    assert!(added.ends_with(find), "{now}");
+    let texts = watched.texts("one-2.html");
+    assert_eq!(texts[0]["written"], "Server 1 has state busy");
 }
 
 #[test]
@@ -783,4 +786,99 @@ fn a_claim_about_any_actors_names_them() {
     let protocol = fs::read_to_string(watched.path("protocols/lamps.protocol"));
     let say = "say \"{a} has light lit and power 5, and {b} has light out and power 0.\"\n";
     assert!(protocol.expect("it is there").ends_with(say));
+}
+
+#[test]
+fn no_request_changes_line_endings_or_a_byte_order_mark() {
+    let windows = |(name, text): (&'static str, &str)| {
+        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        (name, format!("\u{feff}{}", text.replace('\n', "\r\n")))
+    };
+    let saved: Vec<(&str, String)> = files().into_iter().map(windows).collect();
+    let saved: Vec<(&str, &str)> = saved.iter().map(|(name, text)| (*name, &**text)).collect();
+    let watched = Watched::of(&saved);
+    let before = watched.files();
+
+    for mut request in writing_requests() {
+        request["page"] = "one.html".into();
+        let answer = watched.answer(&request);
+        assert!(answer["saved"].is_string(), "{request}: {answer}");
+        let now = watched.files();
+        assert!(now != before, "{request}");
+        for name in before.keys() {
+            let text = String::from_utf8_lossy(&now[name]);
+            let is_kept = text.starts_with('\u{feff}') && !text.replace("\r\n", "").contains('\n');
+            assert!(is_kept, "{request}: {text:?}");
+        }
+        watched.answer(&json!({ "do": "undo" }));
+    }
+}
+
+/// Requests that change the deck of [`files`], without their page.
+fn writing_requests() -> Vec<Value> {
+    let run = "#run=0/0a1/9000";
+    let scene = "[scene.kept]\nprotocol = \"ask\"\ncast = { client = 1, server = 1 }\n";
+    let reading = json!({
+        "words": "it is busy", "say": "it is busy",
+        "holds": "server(1).state = busy", "fails": "server(1).state != busy",
+    });
+    let story = json!([{ "say": "One.", "does": ["client 2"], "until": [] }]);
+    let slide = |act| json!({ "do": "slide", "row": 1, "name": "A scene", "act": act });
+    let (file, code) = ("protocols/ask.protocol", files()[3].1);
+    vec![
+        json!({ "do": "keep", "scene": scene }),
+        json!({ "do": "tell", "run": run }),
+        json!({ "do": "begin", "run": run }),
+        json!({ "do": "arrange", "story": story }),
+        json!({ "do": "mean", "reading": reading, "meaning": "goal", "is_shown": true }),
+        json!({ "do": "decide", "role": "", "keys": ["faults"], "value": ["kill"] }),
+        json!({ "do": "decide", "role": "client", "keys": ["shape"], "value": "disc" }),
+        json!({ "do": "save", "file": file, "before": code, "text": format!("# A\n{code}") }),
+        json!({
+            "do": "question", "run": run, "question": "Why?", "answers": ["A", "B"], "right": 1,
+            "when": "",
+        }),
+        slide(json!("copy")),
+        slide(json!("add")),
+        slide(json!("remove")),
+        slide(json!({ "move": 0 })),
+        slide(json!({ "hide": true })),
+        slide(json!({ "take": { "lesson": "clocks", "row": 1 } })),
+    ]
+}
+
+/// A request that adds a drawing of about this many bytes to the first slide.
+fn drawing(size: usize) -> Value {
+    // The opening tag, spaces and the closing tag each have a multiple of three bytes.
+    let start = "PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA5IDkiICA+";
+    let data = format!("{start}{}PC9zdmc+", "ICAg".repeat(size / 3));
+    json!({ "do": "image", "page": "index.html", "name": "a.svg", "data": data })
+}
+
+#[test]
+fn a_list_is_edited_as_lines_and_stays_a_list() {
+    let watched = Watched::of(&[
+        ("deck.toml", "title = \"A\"\n"),
+        ("slides.tsv", "title\tsubtitle\nA<br>B\t- one<br>- two\n"),
+    ]);
+    let texts = watched.texts("index.html");
+    assert_eq!(texts[0]["written"], "A<br>B");
+    assert_eq!(texts[3]["written"], "- one\n- two");
+
+    watched.write("index.html", "text", "- one\n- two\n- three");
+    watched.answer(&drawing(0));
+    assert_eq!(
+        fs::read_to_string(watched.path("slides.tsv")).expect("it is there"),
+        "title\tsubtitle\nA<br>B\t- one<br>- two<br>- three<br><br>![a](a.svg)\n"
+    );
+}
+
+#[test]
+fn an_image_that_a_build_could_not_read_is_refused() {
+    let watched = Watched::of(&files());
+    let before = watched.files();
+    let answer = watched.answer(&drawing(17 << 20));
+    let why = answer["cannot"].as_str().unwrap_or_default();
+    assert!(why.contains("larger than 16 MB"), "{why}");
+    assert!(watched.files() == before);
 }

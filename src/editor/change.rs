@@ -3,7 +3,7 @@
 //! A change replaces one text where it is written, and everything around it stays as it is. Nothing
 //! is changed if the deck could then no longer be built.
 
-use crate::deck::image::ENDINGS;
+use crate::deck::image::{ENDINGS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, is_image};
 use crate::deck::slides;
 use crate::diagnostic::{Diagnostic, Diagnostics, Place, Severity, Source};
 use crate::editor::nearby::text;
@@ -166,6 +166,7 @@ pub fn add_image(deck: &Inputs, now: &[Text], dropped: &Dropped) -> Result<Chang
 
     let name = image_name(deck, &dropped.name, &image)
         .ok_or_else(|| cannot("no slide can show this kind of file"))?;
+    check_size(deck, &name, image.len())?;
     let described = name.split('.').next().unwrap_or_default().replace('-', " ");
     let written = format!("{}\n\n![{described}]({name})", text.written);
     let typed = Typed {
@@ -179,6 +180,24 @@ pub fn add_image(deck: &Inputs, now: &[Text], dropped: &Dropped) -> Result<Chang
     let mut changed = change(&deck, now, &typed)?;
     changed.files.insert(name, image);
     Ok(changed)
+}
+
+/// Refuses an image with which the deck could no longer be read from the disk.
+fn check_size(deck: &Inputs, name: &str, size: usize) -> Result<(), Refusal> {
+    let files = deck.content.files.iter();
+    let others = files.filter(|(other, _)| is_image(other) && *other != name);
+    let total = size + others.map(|(_, bytes)| bytes.len()).sum::<usize>();
+
+    let why = if size > FILE_BYTES_MAX {
+        let limit = FILE_BYTES_MAX >> 20;
+        format!("this image is larger than {limit} MB; scale it down first")
+    } else if total > TOTAL_BYTES_MAX {
+        let limit = TOTAL_BYTES_MAX >> 20;
+        format!("the images of a deck can have {limit} MB in all; scale some down, or remove some")
+    } else {
+        return Ok(());
+    };
+    Err(Refusal::Cannot(why))
 }
 
 /// A name for an image that no other file has. Markdown and addresses need no quotes for it. `None`
@@ -263,11 +282,16 @@ pub(super) fn source(deck: &Inputs, file: &str) -> Result<Arc<Source>, Refusal> 
 
 /// A text file after some edits.
 pub(super) fn in_text(deck: &Inputs, file: &str, edits: &[Edit]) -> Result<Vec<u8>, Refusal> {
+    apply(file, bytes(deck, file)?, edits)
+}
+
+/// Applies edits to the bytes of a text file. It keeps its encoding and its line endings.
+pub(super) fn apply(file: &str, bytes: &[u8], edits: &[Edit]) -> Result<Vec<u8>, Refusal> {
     let edits: Vec<(Range<usize>, &str)> = edits
         .iter()
         .map(|(range, text)| (range.clone(), text.as_str()))
         .collect();
-    let edited = Source::replaced(bytes(deck, file)?, &edits);
+    let edited = Source::replaced(bytes, &edits);
     edited.ok_or_else(|| Refusal::Cannot(format!("`{file}` is not UTF-8 text; save it as UTF-8")))
 }
 
@@ -321,20 +345,20 @@ pub(super) fn with_keys(
     file: &str,
     values: &[(&[&str], KeyValue)],
 ) -> Result<Vec<u8>, Refusal> {
-    let before = source(deck, file)?;
-    let mut text = before.text.clone();
+    let mut edited = bytes(deck, file)?.to_vec();
+    // Each key is an edit of its own, so that the lines between two keys keep their bytes.
     for (keys, value) in values {
-        let edit = with_key(&Source::new(file, text.as_str()), keys, value);
+        let source = Source::read(file, &edited, &mut Diagnostics::new());
+        let edit = with_key(&source, keys, value);
         let wrong = || {
             Refusal::Cannot(format!(
                 "`{}` in {file} is not a table",
                 keys[..keys.len() - 1].join(".")
             ))
         };
-        let (range, new) = edit.ok_or_else(wrong)?;
-        text.replace_range(range, &new);
+        edited = apply(file, &edited, &[edit.ok_or_else(wrong)?])?;
     }
-    in_text(deck, file, &[difference(&before.text, &text)])
+    Ok(edited)
 }
 
 /// The names of the actors of a role, of which one gets a new name. Those before it must have one,

@@ -5,20 +5,22 @@ use crate::editor::change::{Changed, Refusal, checked, in_text, source, with_key
 use crate::editor::nearby::SCENES;
 use crate::editor::readings::{self, Reading, Readings};
 use crate::editor::search::proven;
+use crate::editor::slides::{append_scene, insert_slide};
 use crate::editor::story::{content, nothing, on_page};
 use crate::editor::texts::file_in;
 use crate::protocol;
 use crate::protocol::program::{Claim, Program, RegisterId};
 use crate::protocol::show;
 use crate::protocol::value::ActorId;
+use crate::scene::Scene;
 use crate::scene::play::Play;
 use crate::scene::record;
 use crate::simulation::world::World;
 use crate::site::Inputs;
-use crate::table::strings::KeyValue;
+use crate::table::strings::{KeyValue, strings};
 use crate::words::capitalized;
 use serde::Deserialize;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// Values in a picture that an author has chosen.
 #[derive(Debug, Deserialize)]
@@ -45,7 +47,7 @@ pub struct Meant {
     pub reading: Reading,
     /// What it is: `never`, `possible` or `goal`.
     pub meaning: Meaning,
-    /// Whether the slide shows a shortest run that leads there.
+    /// Whether readers see a shortest run that leads there: on a new slide, if this one has a run.
     #[serde(default)]
     pub is_shown: bool,
 }
@@ -182,29 +184,46 @@ pub fn mean(deck: &Inputs, meant: &Meant) -> Result<Changed, Refusal> {
     };
 
     let (name, file, text) = with_claim(deck, play, &meant.reading, meaning)?;
-    let place = format!("{file}, {name}");
-    let mut files = BTreeMap::from([(file, text)]);
+    let mut place = format!("{file}, {name}");
+    let mut after = deck.clone();
+    after.content.files.insert(file, text);
+
+    let mut shown = scene.name.clone();
+    if meant.is_shown && has_run(scene) {
+        let (copy, scenes) = append_scene(deck, &scene.place.source, &scene.name, &RUN_KEYS)?;
+        let title = capitalized(&meant.reading.words);
+        let table = insert_slide(deck, &meant.page, copy.clone(), title)?;
+        let files = &mut after.content.files;
+        files.extend([table, (SCENES.to_string(), scenes)]);
+        place += ", and a new slide after this one";
+        shown = copy;
+    }
 
     // Where readers deliver the messages, they are dared to get there.
     let is_dare =
         matches!(meaning, Meaning::Goal) && play.drive.is_network() && play.find.is_none();
     if meant.is_shown || is_dare {
-        let key = |key, value| (["scene", &*scene.name, key], value);
-        let named = KeyValue::Text(name.clone());
-        let keys = if meant.is_shown {
-            let gone =
-                ["story", "demo", "guess", "dare", "never"].map(|it| key(it, KeyValue::Nothing));
-            gone.into_iter().chain([key("find", named)]).collect()
-        } else {
-            vec![key("dare", named)]
-        };
-        let keys = keys.iter().map(|(keys, value)| (&keys[..], value.clone()));
-        let scenes = with_keys(deck, SCENES, &keys.collect::<Vec<_>>())?;
-        files.insert(SCENES.to_string(), scenes);
+        let key = if meant.is_shown { "find" } else { "dare" };
+        let keys: &[&str] = &["scene", &shown, key];
+        let scenes = with_keys(&after, SCENES, &[(keys, KeyValue::Text(name))])?;
+        after.content.files.insert(SCENES.to_string(), scenes);
     }
 
+    let mut files = after.content.files;
+    files.retain(|file, bytes| deck.content.files.get(file) != Some(bytes));
     let changed = checked(deck, &meant.page, files, place)?;
-    proven(deck, &scene.name, changed)
+    proven(deck, &shown, changed)
+}
+
+/// The keys with which a scene tells a run, or asks about one.
+const RUN_KEYS: [&str; 6] = ["story", "demo", "find", "guess", "dare", "never"];
+
+/// Whether another run would replace something that the author of a scene has written.
+fn has_run(scene: &Scene) -> bool {
+    strings(&scene.place.source).iter().any(|string| {
+        matches!(&string.keys[..], [table, name, key, ..]
+            if table == "scene" && *name == scene.name && RUN_KEYS.contains(&key.as_str()))
+    })
 }
 
 /// The protocol of a scene after a claim has been added to its end: the name of the claim, the

@@ -3,8 +3,8 @@
 use crate::deck::image;
 use crate::deck::slides::{self, WrittenSlide};
 use crate::diagnostic::{Diagnostics, Source};
-use crate::editor::change::{Changed, Refusal, checked, source};
-use crate::editor::nearby::text;
+use crate::editor::change::{Changed, Refusal, apply, checked, source};
+use crate::editor::nearby::{SCENES, text};
 use crate::editor::story;
 use crate::site::Inputs;
 use crate::site::content;
@@ -227,27 +227,37 @@ pub struct Kept {
 /// If the deck could no longer be built.
 pub fn keep(deck: &Inputs, kept: &Kept) -> Result<Changed, Refusal> {
     let cannot = || Refusal::Cannot("the scene cannot be added".to_string());
+    let (header, lines) = kept.scene.split_once('\n').ok_or_else(cannot)?;
+    let claim = header.trim_matches(['[', ']']).trim_start_matches("scene.");
+    let scenes = text(deck, SCENES).map_or(String::new(), |it| it.text.clone());
+    let name = unused_scene(&scenes, claim);
+    let end = scenes.len();
+    let scenes = edit_scenes(deck, (end..end, format!("\n[scene.{name}]\n{lines}")))?;
+
+    let title = format!("How “{}” breaks", claim.replace('_', " "));
+    let table = insert_slide(deck, &kept.page, name, title)?;
+    let files = [table, (SCENES.to_string(), scenes)];
+    checked(deck, "", files.into(), "the next slide".to_string())
+}
+
+/// Inserts a slide with a scene after the slide of `page`. Returns the table's name and contents.
+pub(super) fn insert_slide(
+    deck: &Inputs,
+    page: &str,
+    scene: String,
+    title: String,
+) -> Result<(String, Vec<u8>), Refusal> {
+    let cannot = || Refusal::Cannot("the slide cannot be added".to_string());
     let mut table = Table::of(deck).ok_or_else(cannot)?;
     let shown = story::content(deck).deck.ok_or_else(cannot)?.slides;
-    let shown = shown.iter().find(|slide| slide.page == kept.page);
+    let shown = shown.iter().find(|slide| slide.page == page);
     let is_it = |slide: &&WrittenSlide| shown.is_some_and(|it| it.place.range == slide.place.range);
     let before = table.slides.iter().find(is_it).or(table.slides.last());
     let at = before.map_or(0, |slide| slide.row + 1);
 
-    let (header, lines) = kept.scene.split_once('\n').ok_or_else(cannot)?;
-    let claim = header.trim_matches(['[', ']']).trim_start_matches("scene.");
-    let mut scenes = text(deck, "scenes.toml").map_or(String::new(), |it| it.text.clone());
-    let name = unused(claim, |name| scenes.contains(&format!("[scene.{name}")));
-    scenes += &format!("\n[scene.{name}]\n{lines}");
-
-    let title = format!("How “{}” breaks", claim.replace('_', " "));
-    let cells = vec![("scene".to_string(), name), ("title".to_string(), title)];
+    let cells = vec![("scene".to_string(), scene), ("title".to_string(), title)];
     table.change(&Change::Insert { at, cells })?;
-    let files = [
-        (table.file, table.bytes),
-        ("scenes.toml".to_string(), scenes.into_bytes()),
-    ];
-    checked(deck, "", files.into(), "the next slide".to_string())
+    Ok((table.file, table.bytes))
 }
 
 /// Files of a deck that are still to be written.
@@ -310,19 +320,8 @@ fn copy_scene(
     name: &str,
     files: &mut Files,
 ) -> Result<String, Refusal> {
-    let origin = source(from, "scenes.toml")?;
-    let scenes = text(deck, "scenes.toml").unwrap_or_else(|| Source::new("scenes.toml", ""));
-    let new = unused(name, |name| scenes.text.contains(&format!("[scene.{name}")));
-    let copied = CopiedTable {
-        source: &origin,
-        kind: "scene",
-        name,
-        new: &new,
-        without: &["slides"],
-    };
-    let cannot = || Refusal::Cannot(format!("the scene `{name}` cannot be copied"));
-    let copy = with_copy(&scenes, &copied).ok_or_else(cannot)?;
-    let mut written = edited(deck.content.files.get("scenes.toml"), &copy).ok_or_else(cannot)?;
+    let origin = source(from, SCENES)?;
+    let (new, mut written) = append_scene(deck, &origin, name, &[])?;
 
     let protocol = strings(&origin)
         .into_iter()
@@ -336,17 +335,46 @@ fn copy_scene(
                 &["scene", &new, "protocol"],
                 &KeyValue::Text(called),
             );
-            written = edited(Some(&written), &edit.ok_or_else(cannot)?).ok_or_else(cannot)?;
+            written = apply(SCENES, &written, &[edit.ok_or_else(|| cannot_copy(name))?])?;
         }
     }
     files.insert("scenes.toml".to_string(), written);
     Ok(new)
 }
 
-/// A file after an edit. There may be none yet.
-fn edited(file: Option<&Vec<u8>>, (range, text): &Edit) -> Option<Vec<u8>> {
-    let bytes = file.map_or(&[][..], Vec::as_slice);
-    Source::replaced(bytes, &[(range.clone(), text)])
+/// Appends a copy of a scene in `origin` to the scenes of a deck, `without` some of its keys.
+/// Returns the name of the copy, and the new `scenes.toml`.
+pub(super) fn append_scene(
+    deck: &Inputs,
+    origin: &Source,
+    name: &str,
+    without: &[&str],
+) -> Result<(String, Vec<u8>), Refusal> {
+    let scenes = text(deck, SCENES).unwrap_or_else(|| Source::new(SCENES, ""));
+    let new = unused_scene(&scenes.text, name);
+    let copied = CopiedTable {
+        source: origin,
+        kind: "scene",
+        name,
+        new: &new,
+        without: &[without, &["slides"]].concat(),
+    };
+    let copy = with_copy(&scenes, &copied).ok_or_else(|| cannot_copy(name))?;
+    Ok((new, edit_scenes(deck, copy)?))
+}
+
+fn cannot_copy(scene: &str) -> Refusal {
+    Refusal::Cannot(format!("the scene `{scene}` cannot be copied"))
+}
+
+/// `scenes.toml` after an edit. The deck may not have that file yet.
+fn edit_scenes(deck: &Inputs, edit: Edit) -> Result<Vec<u8>, Refusal> {
+    let bytes = deck.content.files.get(SCENES);
+    apply(SCENES, bytes.map_or(&[], Vec::as_slice), &[edit])
+}
+
+fn unused_scene(scenes: &str, name: &str) -> String {
+    unused(name, |name| scenes.contains(&format!("[scene.{name}")))
 }
 
 /// Copies a protocol, unless the deck has the same one. Returns the name that it has there.

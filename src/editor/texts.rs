@@ -6,6 +6,7 @@
 
 use crate::deck::Deck;
 use crate::deck::code::escaped;
+use crate::deck::markdown;
 use crate::deck::slides::{self, Slide, WrittenSlide};
 use crate::diagnostic::{Diagnostics, Place, any_mistake};
 use crate::editor::nearby::text;
@@ -123,10 +124,22 @@ pub fn texts(deck: &Inputs, page: &str) -> Result<Vec<Text>, Diagnostics> {
         texts.extend(scene.into_iter().flat_map(|scene| of_scene(deck, scene)));
     }
     texts.extend(of_deck(deck, own));
+
+    let are_blocks: Vec<bool> = texts.iter().map(is_block).collect();
     if let Some(translation) = &translation {
         texts = translated(texts, translation);
     }
+    // Authors edit lines. If they added one to a text with `<br>`, the others would merge.
+    for (text, _) in texts.iter_mut().zip(are_blocks).filter(|(_, is)| *is) {
+        text.written = markdown::with_newlines(&text.written);
+    }
     Ok(texts)
+}
+
+/// Whether a text is a cell that can have paragraphs and lists.
+fn is_block(text: &Text) -> bool {
+    let columns = ["subtitle", "more", "notes"];
+    matches!(&text.spot, Spot::Cell { column, .. } if columns.contains(&column.as_str()))
 }
 
 /// The texts in the row of a slide. Empty ones are there, too, because somebody may add them.

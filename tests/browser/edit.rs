@@ -234,3 +234,66 @@ pub async fn twice(browser: &mut Browser) {
     assert!(scenes.contains("{ say = \"Look. Again.\" }]"), "{scenes}");
     leave(browser).await;
 }
+
+/// Every kind of text opens with a click, also on the cover.
+pub async fn blocks(browser: &mut Browser) {
+    let texts = [
+        ("p", "Lecture 5<br><br>7 May"),
+        ("p", "A<br><br>Two paragraphs"),
+        ("li", "Ask:<br>- one<br>- two"),
+        ("pre", "```<br>a = 1<br>```<br>Code"),
+        ("td", "Sizes<br><br>| n |<br>|---|<br>| 3 |"),
+        ("p", "Both<br><br>::left::<br>a<br>::right::<br>b"),
+    ];
+    let mut table = "state\ttitle\tsubtitle\n".to_string();
+    for (nth, (_, text)) in texts.iter().enumerate() {
+        table += &format!("{nth}\t{}\t{text}\n", if nth == 0 { "" } else { "A" });
+    }
+    let watched = Watched::of(&[("deck.toml", "title = \"Deck\"\n"), ("slides.tsv", &table)]);
+    browser.open(&watched.address("index.html")).await;
+    begin(browser).await;
+
+    for (nth, (tag, text)) in texts.iter().enumerate() {
+        if nth > 0 {
+            browser.open(&watched.address(&format!("{nth}.html"))).await;
+        }
+        browser
+            .wait_for("!!document.querySelector('.caption[data-edits]')")
+            .await;
+        browser.click(&format!(".caption {tag}")).await;
+        let field = format!("{DESK}.querySelector('.field')");
+        browser.wait_for(&format!("!!{field}")).await;
+        let typed = browser.ask(&format!("{field}.value")).await;
+        assert_eq!(typed, text.replace("<br>", "\n"));
+    }
+    leave(browser).await;
+}
+
+/// A photo of several megabytes is added, and one beyond the limit gets a message.
+pub async fn photos(browser: &mut Browser) {
+    let watched = deck();
+    browser.open(&watched.address("index.html")).await;
+    begin(browser).await;
+    let drop = |megabytes: usize| {
+        format!(
+            "(() => {{
+                const svg = '<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 9 9\"/>';
+                const parts = [svg, ' '.repeat({megabytes} << 20)];
+                const event = new Event('drop');
+                const file = new File(parts, 'photo.svg', {{ type: 'image/svg+xml' }});
+                event.dataTransfer = {{ files: [file], items: [{{ kind: 'file' }}] }};
+                return dispatchEvent(event);
+            }})()"
+        )
+    };
+
+    browser.ask(&drop(17)).await;
+    let says = format!("{DESK}.querySelector('.bar p').textContent.includes('larger than 16 MB')");
+    browser.wait_for(&says).await;
+
+    browser.ask(&drop(3)).await;
+    browser.wait_for("!!document.querySelector('img')").await;
+    let photo = fs::read(watched.path("photo.svg")).expect("it is there");
+    assert!(photo.len() > 3 << 20);
+    leave(browser).await;
+}

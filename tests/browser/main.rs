@@ -122,6 +122,8 @@ in_every_engine! {
     crate::talk::from_an_archive => an_archive_opens_anywhere,
     crate::watch::follows => a_watched_page_follows_its_author,
     crate::edit::texts => a_text_is_corrected_where_it_stands,
+    crate::edit::blocks => a_text_of_several_blocks_opens_with_a_click,
+    crate::edit::photos => a_large_image_is_added,
     crate::edit::mistakes => a_mistake_appears_at_its_field,
     crate::edit::records => a_story_is_recorded,
     crate::edit::moments => a_moment_is_said_to_matter,

@@ -22,6 +22,22 @@ function pattern(text) {
   return new RegExp(`^${written.join(".+")}$`);
 }
 
+/**
+ * An element with `display: contents`, such as a caption, has no box of its own to check.
+ * @type {(element: Element) => boolean}
+ */
+function isVisible(element) {
+  const parent = getComputedStyle(element).display === "contents" && element.parentElement;
+  return parent ? isVisible(parent) : !!element.checkVisibility?.({ visibilityProperty: true });
+}
+
+/**
+ * A word or a paragraph of a caption may equal another text, but a click on it means the caption.
+ * @type {(element: Element, shown: Map<Element, Text>) => boolean}
+ */
+const isPartOfCaption = (element, shown) =>
+  !!element.closest(".caption") && [...shown.keys()].some((outer) => outer.contains(element));
+
 /** Where the page says what happens. */
 const SAID = "[role=status], .judged";
 
@@ -50,14 +66,14 @@ export function shownTexts(texts) {
   for (const element of document.querySelectorAll("main *, .footer")) {
     const words = key(element.textContent);
     const isWhole = [...element.children].every((child) => key(child.textContent) !== words);
-    if (!words || !isWhole || !element.checkVisibility?.({ visibilityProperty: true })) continue;
+    if (!words || !isWhole || !isVisible(element) || isPartOfCaption(element, shown)) continue;
     const same = known.get(words) || [];
     const text = same.find(({ called }) => called === sentence) || same[0] ||
       element.closest(SAID) && patterns.find(([filled]) => filled.test(words))?.[1];
     if (text) shown.set(element, text);
   }
   const caption = document.querySelector(".said .caption:empty");
-  const empty = texts.find(({ spot, written }) => spot.column === "subtitle" && !written);
+  const empty = texts.find((text) => text.spot.column === "subtitle" && !text.shown[0]);
   if (caption && empty) shown.set(caption, empty);
   for (const badge of document.querySelectorAll(".badge")) {
     const text = nameOf(badge, texts);

@@ -111,8 +111,9 @@ export class Pointer {
         this.desk.take(await this.desk.ask({ do: "begin", page, run: await this.run() }));
       });
       begin.className = "main";
-      return [make("p", {}, "Whatever has led to this moment happens before the slide opens."),
-        begin];
+      return [make("p", {}, "Whatever has led to this moment happens before the slide opens. Its "
+        + "sentences are removed from the story, and the answers too if no sentence is left."),
+      begin];
     }
     if (!this.chosen.size) {
       return [make("p", {}, "Play to a moment that matters, and click the values that make it "

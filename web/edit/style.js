@@ -88,6 +88,7 @@ export const PAGE = `
 [data-edits] { cursor: text !important; }
 [data-edits]:hover { outline: 2px dashed var(--client) !important; outline-offset: 4px;
   border-radius: 3px; }
+.caption[data-edits] { display: block; }
 [data-edits]:empty::before { content: "Add a text"; color: var(--muted); }
 [data-edits]:empty { display: block !important; min-width: 12em; font-size: 1.6rem; }
 [data-pointed] { outline: 4px solid var(--client); outline-offset: 6px; border-radius: 4px; }

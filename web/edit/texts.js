@@ -17,6 +17,8 @@ import { openStory } from "./story.js";
 const LISTS = "synod-edits-list";
 const STORY = "synod-edits-story";
 const PICTURE = "synod-edits-picture";
+/** The maximum size of an image; the same as in `src/deck/image.rs`. */
+const IMAGE_MB_MAX = 16;
 
 export class TextEditor {
   /** What the page may show … @type {Text[]} */
@@ -174,8 +176,11 @@ export class TextEditor {
     const image = [...files].find(({ type }) => type.startsWith("image/"));
     if (event.type === "dragover" || !image) return;
 
-    const bytes = new Uint8Array(await image.arrayBuffer());
-    const data = btoa(bytes.reduce((text, byte) => text + String.fromCharCode(byte), ""));
+    if (image.size > IMAGE_MB_MAX * 2 ** 20) {
+      this.take({ cannot: `This image is larger than ${IMAGE_MB_MAX} MB. Scale it down first.` });
+      return;
+    }
+    const data = await toBase64(image);
     const { page } = this.live;
     this.take(await this.desk.ask({ do: "image", page, name: image.name, data }));
   };
@@ -198,6 +203,16 @@ export class TextEditor {
     event.stopPropagation();
     if (!this.field?.isOpen) this.open(/** @type {Element} */ (element), lettersBefore(event));
   };
+}
+
+/** @type {(file: Blob) => Promise<string>} */
+function toBase64(file) {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(`${reader.result}`.split(",")[1] || "");
+    reader.onerror = () => reject(reader.error);
+    reader.readAsDataURL(file);
+  });
 }
 
 /**

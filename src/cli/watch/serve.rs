@@ -187,7 +187,9 @@ async fn edit(State(served): State<Served>, request: Request) -> Response {
         return (StatusCode::FORBIDDEN, words).into_response();
     }
     let Ok(text) = to_bytes(request.into_body(), QUESTION_MAX).await else {
-        return StatusCode::PAYLOAD_TOO_LARGE.into_response();
+        let limit = QUESTION_MAX >> 20;
+        let words = format!("this change is larger than {limit} MB, so it was not saved\n");
+        return (StatusCode::PAYLOAD_TOO_LARGE, words).into_response();
     };
 
     let (reply, answer) = oneshot::channel();
