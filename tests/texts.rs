@@ -308,3 +308,10 @@ fn what_a_slide_cannot_show_is_a_warning() {
         "{messages}"
     );
 }
+
+#[test]
+fn no_number_of_warnings_drops_a_slide() {
+    let pauses = "\\pause ".repeat(500);
+    let site = built(&with_ledger(&[pauses.as_str(); 22], ""));
+    assert!(site.files.contains_key("21.html"));
+}

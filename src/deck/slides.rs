@@ -213,11 +213,15 @@ pub fn read(
     };
 
     let mut slides = Vec::with_capacity(order.rows.len());
+    let mut has_failed = any_mistake(diagnostics);
     for nth in 0..order.rows.len() {
-        if is_enough(diagnostics) {
+        // A deck with nothing but warnings is published, so it needs all of its slides.
+        if has_failed && is_enough(diagnostics) {
             break;
         }
+        let known = diagnostics.len();
         slides.push(order.slide(nth, &captions, diagnostics));
+        has_failed |= any_mistake(&diagnostics[known..]);
     }
 
     // Nobody misses a picture that only a hidden slide shows.
