@@ -859,17 +859,20 @@ fn drawing(size: usize) -> Value {
 fn a_list_is_edited_as_lines_and_stays_a_list() {
     let watched = Watched::of(&[
         ("deck.toml", "title = \"A\"\n"),
-        ("slides.tsv", "title\tsubtitle\nA<br>B\t- one<br>- two\n"),
+        (
+            "slides.tsv",
+            "title\tsubtitle\nA<br>B\tAsk:<br>- one<br>- two\n",
+        ),
     ]);
     let texts = watched.texts("index.html");
     assert_eq!(texts[0]["written"], "A<br>B");
-    assert_eq!(texts[3]["written"], "- one\n- two");
+    assert_eq!(texts[3]["written"], "Ask:\n- one\n- two");
 
-    watched.write("index.html", "text", "- one\n- two\n- three");
+    watched.write("index.html", "text", "Ask:\n- one\n- two\n- three");
     watched.answer(&drawing(0));
     assert_eq!(
         fs::read_to_string(watched.path("slides.tsv")).expect("it is there"),
-        "title\tsubtitle\nA<br>B\t- one<br>- two<br>- three<br><br>![a](a.svg)\n"
+        "title\tsubtitle\nA<br>B\tAsk:<br>- one<br>- two<br>- three<br><br>![a](a.svg)\n"
     );
 }
 
