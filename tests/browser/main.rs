@@ -4,6 +4,7 @@
 //! need. If a browser is missing, its tests fail with a message.
 
 mod access;
+mod changes;
 mod controls;
 mod dares;
 mod deck;
@@ -174,6 +175,8 @@ in_one_engine! { in_a_window, WHOLE_CHROMIUM:
 in_one_engine! { in_chromium_only, CHROMIUM:
     #[ignore = "slow: tests/run full"]
     crate::studio::folder => a_lesson_is_in_a_folder,
+    crate::changes::in_every_deck => no_sentence_is_false_after_any_change_in_any_deck,
+    crate::changes::with_weak_conditions => a_sentence_needs_no_conditions_to_stay_true,
     crate::keys::swipe => a_flick_goes_on_and_back,
     crate::walk::one_request => a_page_asks_for_nothing_but_itself,
     crate::motion::rest => nothing_runs_when_nothing_moves,

@@ -5,6 +5,7 @@
  */
 import { counted, fill, word } from "../words.js";
 import { find, make } from "../make.js";
+import { firstChangedBeat } from "./simulation/divergence.js";
 import { doable } from "./simulation/offers.js";
 import { MESSAGES_MAX } from "./draw/messages.js";
 import { sentenceOf, storyOf, unticked } from "./simulation/story.js";
@@ -98,17 +99,18 @@ export function sentenceOfBeat(scene, run, beat = run.beat()) {
 
   const item = story[3] ? find("#told")?.children[beat - 1] : undefined;
   const isWhole = run.isWhole();
-  /** @param {number} nth */
-  const isTrue = (nth) => isWhole || comesTrue(scene, story, run.played, nth);
 
-  const wrong = item && story[2].findIndex((_, nth) => nth < beat && !isTrue(nth + 1)) + 1;
-  if (wrong === beat) {
-    return fill(word("no_longer_true"), { sentence: `${item?.textContent}`.trim() });
+  const changed = item && !isWhole ? firstChangedBeat(scene, story) : Infinity;
+  if (beat === changed) {
+    // The author's sentence is only called false if its own conditions prove that.
+    return comesTrue(scene, story, run.played, beat)
+      ? `${word("run_differs")} ${saidIn(scene, story, run.played, beat, true)}`.trim()
+      : fill(word("no_longer_true"), { sentence: `${item?.textContent}`.trim() });
   }
 
   // Nothing shows whether a sentence without events is still true.
   if (!isWhole && !eventsOf(story, run.played, beat).length) return "";
-  if (item && !wrong) return [...item.cloneNode(true).childNodes];
+  if (item && beat < changed) return [...item.cloneNode(true).childNodes];
 
   // If the author's sentence no longer applies, the last one from the run takes its place.
   return saidIn(scene, story, run.played, beat, !!item);

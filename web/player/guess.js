@@ -2,7 +2,7 @@
  * The question of a slide, and the answers from which readers choose before the story. At the end
  * of the story, the headline takes the place of the question, and the right answer is marked.
  *
- * @import { Run, Scene } from "./types.js"
+ * @import { Run } from "./types.js"
  */
 import { find, findAll } from "../make.js";
 import { word } from "../words.js";
@@ -38,9 +38,9 @@ function mark(answer, mark) {
 
 /**
  * Starts the answers of the page. The returned function updates them and the headline.
- * @type {(scene: Scene, run: Run) => (isInVain?: boolean) => void}
+ * @type {(run: Run) => (isInVain?: boolean) => void}
  */
-export function guessOf(scene, run) {
+export function guessOf(run) {
   const heading = find("h1.asks");
   const answers = findAll(".guess button");
 
@@ -64,9 +64,8 @@ export function guessOf(scene, run) {
     const ended = hasEnded(run, isInVain);
     const isTold = ended && !!run.told();
 
-    // Without one more line, the headline may be false.
-    const lacksMore = run.without.some((label) => !scene.lacks.includes(label));
-    heading?.classList.toggle("answered", ended && !lacksMore);
+    // With other lines or numbers, the headline may be false.
+    heading?.classList.toggle("answered", ended && run.isWhole());
 
     answers.forEach((answer, nth) => {
       const isChosen = nth + 1 === chosen;

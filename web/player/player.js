@@ -157,10 +157,12 @@ function beganAt(run) {
  */
 function tellPresenter(scene, run) {
   const ahead = run.ahead();
-  const isOther = run.story() && run.story() !== scene.stories[0];
-  const next = isOther
-    ? sentenceOfBeat(scene, run, ahead)
-    : find("#told")?.children[ahead - 1]?.textContent;
+  let next = find("#told")?.children[ahead - 1]?.textContent;
+  if (!run.isWhole()) {
+    // The speaker must not read out a sentence that the audience will not get.
+    const sentence = make("p", {}, ...[sentenceOfBeat(scene, run, ahead)].flat()).textContent;
+    next = sentence || (ahead <= Number(run.story()?.[2].length) ? word("example_changed") : "");
+  }
   tellTalk({ do: "told", beat: Math.max(0, ahead - 1), next });
 }
 
@@ -214,8 +216,13 @@ const keyOf = ({ seed, clicks, without, moves, plays, speed }, ...more) =>
  */
 function sayerOf(scene, run) {
   const showCaption = keepCaption();
+  // The headline and the protocol's own sentences stay, and no comparison of runs can check them.
+  const warning = make("p", { class: "altered" }, word("example_changed"));
 
   return (moment, begun, inVain, knower) => {
+    if (run.isWhole()) warning.remove();
+    else find("[role=status]").after(warning);
+
     find("[role=status]").dataset.end = run.verdict()?.words[0] || "";
     if (inVain.length) return tell(inVain);
 
@@ -273,7 +280,7 @@ function startPlayer(parts) {
   const knows = knowerOf(scene, draw);
   const run = new Run(scene, draw);
   const drawRule = listingOf(scene, run);
-  const drawGuess = guessOf(scene, run);
+  const drawGuess = guessOf(run);
   const drawHint = hintOf();
   const drawDare = parts.dareOf?.(scene, run, draw);
   const drawScrubber = scrubberOf(scene, run);

@@ -74,7 +74,9 @@ export class Panels {
     const events = panel === "steps" ? lastOf(all, LISTED_MAX) : lastOf(all);
     const key = `${run.seed} ${run.clicks} ${run.without} ${all.length} ${end} ${panel}`;
     const isNew = this.#drawn !== key;
-    if (isNew && (events.length || run.clicks.length)) this.#write(events, all, end, verdict);
+    // The steps that the build wrote into the page only apply to the unchanged protocol.
+    const isStale = events.length || run.clicks.length || !run.isWhole();
+    if (isNew && isStale) this.#write(events, all, end, verdict);
 
     const moment = panel === "lanes" ? run.now : all.filter(({ at }) => at <= run.now).length;
     if (isNew || this.#marked !== moment) {

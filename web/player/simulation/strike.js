@@ -131,13 +131,16 @@ export function withoutLines(scene, labels) {
   const lines = struck.filter((label) => label >= 0);
 
   const [, , isOfStates, found] = oneMore(scene, without) || [];
+  // That a story can go on for ever was only proved for the lines with which the slide opens.
+  const isChanged = `${without}` !== `${scene.lacks}`;
+  const story = isChanged ? /** @type {typeof told} */ (told?.slice(0, 4)) : told;
   return {
     ...wire,
     actors: scene.cast === wire.cast ? scene.actors : actorsOf(wire),
     roles: lines.length ? program.roles.map((role) => lacking(role, lines)) : program.roles,
     order: program.order && !lines.includes(program.order_label ?? -1),
     without,
-    stories: found ? [told, found] : [told],
+    stories: found ? [story, found] : [story],
     steps: found && isOfStates ? [] : steps,
   };
 }

@@ -1,0 +1,87 @@
+//! After a reader has changed a line or a number, a slide shows no sentence that was written for
+//! another run.
+
+use crate::deck::{HEADER, address, built_with, lesson, lessons};
+use crate::engine::Browser;
+use serde_json::{Value, json};
+use std::fs;
+use std::path::Path;
+
+/// Tries every switch and every combination of numbers on every slide of our decks.
+pub async fn in_every_deck(browser: &mut Browser) {
+    let lessons = lessons().into_iter().map(|(name, _)| lesson(&name, false));
+    let (mut n_changes, mut n_differing) = (0, 0);
+
+    for folder in lessons.chain([browser.deck().to_path_buf()]) {
+        for entry in fs::read_dir(&folder).expect("the deck was built") {
+            let name = entry.expect("it can be listed").file_name();
+            let name = name.to_string_lossy();
+            let page = fs::read_to_string(folder.join(&*name)).unwrap_or_default();
+            if !page.contains("\"switches\":[") {
+                continue;
+            }
+
+            let result = try_changes(browser, &folder, &name).await;
+            assert_eq!(result["wrong"], json!([]), "{}/{name}", folder.display());
+            n_changes += result["changes"].as_u64().expect("it is a number");
+            n_differing += result["differing"].as_u64().expect("it is a number");
+        }
+    }
+
+    println!("{n_changes} changes, of which {n_differing} change the picture of a story");
+    assert!(n_changes > 100 && n_differing > 50);
+}
+
+const BANK: &str = r#"
+role client outside
+    action pay by hand
+        send money(10) to banks
+
+role bank
+    balance = 0  "balance"
+
+    on money(n) from c
+        balance = n         @book
+        balance = 2 * n     @twice off
+
+search every order of 1 client, 1 bank, clicks 2
+"#;
+
+/// The last sentence waits only for a message, which arrives with or without the changed lines.
+const SCENE: &str = r#"
+[scene.a]
+slides = [0]
+protocol = "bank"
+cast = { client = 1, bank = 1 }
+switches = true
+story = [
+  { say = "The client pays.", do = "client 1" },
+  { say = "The balance is 10.", until = "bank 1 gets money" },
+]
+"#;
+
+/// Sentences stay until the run differs, whether a line is removed or added.
+pub async fn with_weak_conditions(browser: &mut Browser) {
+    let slides = format!("{HEADER}0\tA bank\tPay.\t1\t0\t1\t1\n");
+    let folder = built_with("weak", &slides, SCENE, &[("bank", BANK)], &[]);
+    let result = try_changes(browser, &folder, "index.html").await;
+    assert_eq!(result, json!({ "changes": 2, "differing": 2, "wrong": [] }));
+
+    let text = browser.text("[role=status]").await;
+    assert_eq!(
+        text,
+        "From here on, the run differs from the story. Bank 1: balance 20."
+    );
+    browser.click("nav a[rel=prev]").await;
+    assert_eq!(browser.text("[role=status]").await, "The client pays.");
+}
+
+async fn try_changes(browser: &Browser, folder: &Path, page: &str) -> Value {
+    browser.open(&address(folder, page)).await;
+    browser
+        .wait_for("document.documentElement.hasAttribute('data-ready')")
+        .await;
+    let script = format!("{}.then(arguments[0])", include_str!("changes.js").trim());
+    let result = browser.client.execute_async(&script, Vec::new()).await;
+    result.unwrap_or_else(|error| panic!("{page}: {error}"))
+}
