@@ -14,11 +14,13 @@
  * @property {string} tab the panel beside the picture
  * @property {number} view what the picture shows: 0 for everything, or else the number of the actor
  *   whose view it is
- * @property {number} guess the answer that is chosen, from 1; 0 for none
+ * @property {number} guess the answer that is chosen, from 1; 0 for none; -1 for the one that
+ *   the slide remembers
  *
  * @typedef {Partial<Shown> & { key?: Key, of?: string }} Asked a change that a slide asks for; `of`
  *   is the page that it is limited to, if any
  */
+import { findAll } from "./make.js";
 import { HOME, isHome } from "./origin.js";
 
 /** The run in which nothing has happened yet. */
@@ -116,13 +118,18 @@ export function hearSlide(shown, change, does) {
 
   addEventListener("message", (event) => {
     const { source, data } = event;
-    if (source !== WINDOW.frame?.contentWindow || !isHome(event)) return;
+    if (!isHome(event)) return;
+
+    // The slide that is being replaced may have got one more key.
+    const frames = [WINDOW.frame, ...findAll(".above")];
+    if (data?.press && frames.some((frame) => frame?.contentWindow === source)) {
+      change({ key: data.press });
+    }
+    if (source !== WINDOW.frame?.contentWindow) return;
 
     const { name } = shown();
     // After a reload, the browser may restore an earlier page into the frame.
     if (data.ready && name && data.here !== name) return showSlide(name);
-
-    if (data.press) change({ key: data.press });
 
     if (data.here !== name) return;
     if (data.ready) begin(data);

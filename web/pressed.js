@@ -9,8 +9,11 @@ import { stored } from "./stored.js";
 const NAME = "synod-pressed";
 /** The keys that were kept. @type {() => Key[]} */
 const kept = () => JSON.parse(stored(NAME) || "[]");
-/** The longest time that a browser usually takes to replace a page, in milliseconds. */
-const LEAVING_MS = 1000;
+/**
+ * How long this page collects keys for the next one, in milliseconds. A slow network may take
+ * seconds, but nothing tells a page that loading was cancelled, so there has to be an end.
+ */
+const LEAVING_MS = 5000;
 /** When this page began to open another one. */
 let left = -Infinity;
 

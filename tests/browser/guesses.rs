@@ -37,3 +37,26 @@ pub async fn chosen(browser: &mut Browser) {
         .wait_for(&format!("({score}) === 'You guessed 0 of 1 right.'"))
         .await;
 }
+
+/// An answer that was chosen on a slide in a frame is not chosen on the next one, too.
+pub async fn not_carried_over(browser: &mut Browser) {
+    open(browser, 4, "").await;
+    let chosen = "document.querySelectorAll('.guess [aria-pressed=true]').length";
+
+    for slide in [5, 6] {
+        browser.press(">").await;
+        let is_shown = format!("document.querySelector('main').dataset.slide === '{slide}'");
+        browser.wait_for(&is_shown).await;
+        let frame = browser.find(".above.ready").await;
+        frame.enter_frame().await.expect("the slide is in it");
+
+        // The page below sends its state as soon as the slide is ready.
+        browser.pause(300).await;
+        assert_eq!(browser.ask(chosen).await, json!(0), "slide {slide}");
+
+        browser.click(".guess button").await;
+        browser.wait_for(&format!("{chosen} === 1")).await;
+        let left = browser.client.enter_parent_frame().await;
+        left.expect("the page below is still there");
+    }
+}

@@ -121,7 +121,8 @@ pub async fn all(browser: &mut Browser) {
     browser.wait_for_slide(9).await;
 }
 
-/// Keys that are pressed while the next page is still loading move on from there.
+/// Where slides cannot be shown in frames, keys that are pressed while the next page is still
+/// loading move on from there.
 pub async fn quick(browser: &mut Browser) {
     let slides: String = (0..9)
         .map(|state| format!("{state}\tSlide {state}\tText.\t1\t1\t1\t0\n"))
@@ -129,6 +130,9 @@ pub async fn quick(browser: &mut Browser) {
     let folder = built_with("quick", &format!("{HEADER}{slides}"), "", &[], &[]);
     browser.open(&address(&folder, "index.html")).await;
     browser.wait_for_slide(0).await;
+    browser
+        .ask("sessionStorage.setItem('synod-no-frames', 'yes')")
+        .await;
     // There is nothing to explore on this slide.
     browser.press("x").await;
     for (key, times, expected) in [("PageDown", 7, 7), ("PageUp", 3, 4)] {
@@ -155,8 +159,25 @@ fn plain(browser: &Browser) -> String {
     )
 }
 
-/// In full screen, no key is lost, however quickly somebody presses them. Otherwise, a browser may
-/// ignore them until it has painted a new page.
+/// A browser ignores keys while it replaces a page, so keys must not make it do that.
+pub async fn in_a_window(browser: &mut Browser) {
+    browser.open(&plain(browser)).await;
+    browser.wait_for_slide(0).await;
+    browser.ask("window.isFirstPage = true").await;
+
+    for (key, expected) in [(Key::Right, 4), (Key::Left, 0), (Key::PageDown, 4)] {
+        browser.press(&char::from(key).to_string().repeat(4)).await;
+        let is_there = format!("{SHOWN} === '{expected}' && window.isFirstPage === true");
+        browser.wait_for(&is_there).await;
+    }
+
+    // The browser's own buttons work as with separate pages.
+    browser.client.back().await.expect("there is a history");
+    browser.wait_for(&format!("{SHOWN} === '3'")).await;
+    browser.wait_for_slide(3).await;
+}
+
+/// In full screen, no key is lost, however quickly somebody presses them.
 pub async fn real(browser: &mut Browser) {
     browser.open(&plain(browser)).await;
     browser.wait_for_slide(0).await;

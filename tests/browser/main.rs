@@ -75,6 +75,8 @@ in_every_engine! {
     crate::keys::all => every_key_of_the_help_works,
     crate::keys::quick => keys_pressed_quickly_are_not_lost,
     crate::keys::real => no_key_is_lost_in_full_screen,
+    crate::keys::in_a_window => no_key_is_lost_in_a_window,
+    crate::guesses::not_carried_over => a_guess_stays_on_its_slide,
     crate::keys::full_screen => full_screen_stays_on_from_slide_to_slide,
     crate::keys::theme => a_theme_is_remembered,
     crate::drawing::nothing_overlaps => nothing_overlaps_in_any_cast,

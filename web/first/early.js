@@ -3,6 +3,8 @@ import { keep } from "../pressed.js";
 
 addEventListener("keydown", (event) => {
   // In a talk, its window handles the keys.
-  const inTalk = document.documentElement.dataset.talk === "";
-  if (document.readyState === "loading" && !inTalk) keep(event);
+  const { talk, ready } = document.documentElement.dataset;
+  // A page starts a little after it has been parsed. One without a script never does.
+  const isStarting = document.readyState !== "complete" && ready !== "";
+  if (isStarting && talk !== "") keep(event);
 });

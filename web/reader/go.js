@@ -5,7 +5,7 @@ import { fill, word } from "../words.js";
 import { isRightToLeft } from "./actions.js";
 import { endsOf, isMissing, numberOf, pageOf, states } from "./deck.js";
 import { say } from "./say.js";
-import { stay } from "./stay.js";
+import { shouldStay, stay } from "./stay.js";
 import { hereNumber, inTalk, isAbove, tellTalk } from "./talk.js";
 
 /**
@@ -44,12 +44,12 @@ export function markWay(rel, isOpen) {
 }
 
 /**
- * Opens another page of the deck. In full screen, this page stays open below it.
+ * Opens another page of the deck. If possible, this page stays open below it.
  * @param {string} page
  */
 export function visit(page) {
   if (tellTalk({ go: page })) return;
-  if (document.fullscreenElement) return stay(page);
+  if (shouldStay()) return stay(page);
   leave();
   location.href = page;
 }

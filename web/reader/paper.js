@@ -3,6 +3,7 @@
  * a template, which costs nothing until somebody prints.
  */
 import { find, make } from "../make.js";
+import { isStaying } from "./stay.js";
 
 /** Shows the slide for paper instead of the one on the screen while the browser prints. */
 export function preparePaper() {
@@ -13,6 +14,8 @@ export function preparePaper() {
   const paper = make("div", { class: "printed" });
 
   addEventListener("beforeprint", () => {
+    // The slide above this page prints itself.
+    if (isStaying()) return;
     paper.replaceChildren(kept.content.cloneNode(true));
     document.body.append(paper);
     document.body.classList.add("printing");

@@ -1,10 +1,12 @@
 /**
- * Keeps this page open in full screen, and shows the other slides in a frame above it.
+ * Keeps this page open in full screen and when keys turn the slides, and shows the other slides in
+ * a frame above it.
  *
- * If the browser replaced the page, it would leave full screen. A frame avoids that, even from the
- * disk, where pages cannot read each other. The address names the slide that is shown, so it can be
- * copied, bookmarked and reloaded. On the disk, no page can take the address of another, so there
- * it is `1.html#5.html`, which first/above.js opens.
+ * If the browser replaced the page, it would leave full screen, and discard all keys until the new
+ * page is painted; no script ever sees those. A frame avoids both, even from the disk, where pages
+ * cannot read each other. The address names the slide that is shown, so it can be copied,
+ * bookmarked and reloaded. On the disk, no page can take the address of another, so there it is
+ * `1.html#5.html`, which first/above.js opens.
  *
  * @import { Asked, Shown } from "../framed.js"
  */
@@ -12,13 +14,14 @@ import { find, findAll, make } from "../make.js";
 import { keepAwake } from "../awake.js";
 import { hasKeys, hearSlide, showSlide, takeKeys, tellSlide, WINDOW } from "../framed.js";
 import { keep, leave } from "../pressed.js";
+import { stored } from "../stored.js";
 import { word } from "../words.js";
 import { isFull, markFull, watchFull } from "./quiet.js";
 import { dropCurtain, liftCurtain, toggleFullscreen } from "./screen.js";
 import { hereName, present } from "./talk.js";
 
 /** The slide above this page; its name is empty while there is none. @type {Shown} */
-let shown = { name: "", run: "", speed: 1, tab: "", view: 0, guess: 0 };
+let shown = { name: "", run: "", speed: 1, tab: "", view: 0, guess: -1 };
 /** The run of that slide, as it is in its address. */
 let hash = "";
 /** What the page says about itself: its name, and the position in its deck and story. */
@@ -26,6 +29,18 @@ let own = { name: "", title: "", data: /** @type {DOMStringMap} */ ({}) };
 
 /** Whether there is a slide above this page. */
 export const isStaying = () => !!shown.name;
+
+/** Set for the rest of the visit once a frame has failed, so that only one key has to wait. */
+const NO_FRAMES = "synod-no-frames";
+
+/**
+ * Whether the next slide should be shown above this page. In full screen there is no other way.
+ * Otherwise, this page must have its window to itself and the style for frames, which a deck's own
+ * may lack. And under `synod watch`, only a page of its own can be edited.
+ */
+export const shouldStay = () => !!document.fullscreenElement || (
+  parent === window && !!main() && !stored(NO_FRAMES) && !find("script[data-build]") &&
+  !!getComputedStyle(document.documentElement).getPropertyValue("--frames"));
 
 /** @param {"pushState" | "replaceState"} how */
 function writeAddress(how) {
@@ -51,7 +66,9 @@ function load(page) {
 
   // A host can forbid frames. Then the frame has loaded, but there is no slide in it.
   frame.onload = () => setTimeout(() => {
-    if (frame.isConnected && !frame.matches(".ready")) replaceBy(frame.src);
+    if (!frame.isConnected || frame.matches(".ready")) return;
+    stored(NO_FRAMES, "yes");
+    replaceBy(frame.src);
   }, 1000);
 
   WINDOW.frame = frame;
@@ -75,6 +92,8 @@ function change({ key, of, ...kept }) {
 
   shown = { ...shown, ...kept };
   if (!kept.name) return;
+  // A guess and the view of one actor belong to the slide that is left.
+  shown = { ...shown, view: 0, guess: -1 };
   hash = shown.run;
   writeAddress("pushState");
   showSlide(kept.name);
@@ -132,6 +151,8 @@ const DOES = {
     WINDOW.frame.classList.add("ready");
     document.documentElement.dataset.stays = "";
     document.title = title;
+    // Screen readers announce this when the frame gets the focus.
+    WINDOW.frame.title = title;
     main().dataset.slide = slide;
 
     WINDOW.frame.contentWindow?.focus();
@@ -171,7 +192,7 @@ export function startStaying() {
     if (state.name === (shown.name || hereName())) return;
 
     [hash = ""] = /#(run|play|beat).*/.exec(location.hash) || [];
-    shown = { ...shown, name: state.name, run: hash };
+    shown = { ...shown, name: state.name, run: hash, view: 0, guess: -1 };
     showSlide(state.name);
   });
 }
