@@ -14,6 +14,7 @@ mod contract;
 mod counted;
 mod crashes;
 mod crowd;
+mod dares;
 mod deck;
 mod diagnostics;
 mod differential;

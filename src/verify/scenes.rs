@@ -5,6 +5,7 @@ use crate::checker::counterexample::{goes_wrong, holds_after};
 use crate::checker::finding::{Finding, Unit, Violation};
 use crate::checker::question::{Bounds, Faults, Method, Question, Within};
 use crate::checker::result::SearchResult;
+use crate::diagnostic::grouped;
 use crate::protocol::ablation::with_claims;
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::program::{ClaimId, Program};
@@ -116,9 +117,8 @@ impl Session<'_, '_> {
                 return None;
             }
             None => {
-                let most = bounds(FIND_STATES.max(play.budget.states as usize));
                 let name = format!("{subject}: {what}");
-                SearchResult::of(&self.ask(&name, &question, Method::Every, most), &program)
+                SearchResult::of(&self.search_far(&name, play, &question), &program)
             }
         };
 
@@ -266,7 +266,6 @@ impl Session<'_, '_> {
 
         let find = play.find.as_ref();
         let found = find.map(|find| &program.claims[find.claim].kind);
-        let most = bounds(FIND_STATES.max(play.budget.states as usize));
 
         match found {
             Some(ClaimKind::Eventually) => {
@@ -280,9 +279,8 @@ impl Session<'_, '_> {
                 let method = Method::Timed(SCENE_RUNS);
                 return self.ask(name, &question, method, bounds(STATES_MAX));
             }
-            // A dare says how few moves are enough.
             _ if find.is_some_and(|find| find.is_dare) => {
-                return self.ask(name, &question, Method::Every, most);
+                return self.search_dare(name, play, &question);
             }
             _ => {}
         }
@@ -305,7 +303,62 @@ impl Session<'_, '_> {
         }
 
         // Random walks have not found the run that the scene asks for, so it must be rare.
-        self.ask(name, &question, Method::Every, most)
+        self.search_far(name, play, &question)
+    }
+
+    /// Searches for the fewest moves that win a dare. If readers can go on for ever, only the runs
+    /// within the bounds of the protocol are searched to their end.
+    fn search_dare(&mut self, name: &str, play: &Play, question: &Question<'_>) -> Finding {
+        let within = bounds_of(play);
+        if within.is_everything() {
+            return self.search_far(name, play, question);
+        }
+
+        // Readers are not bound by `clicks 4`, so only a search without bounds can prove that a run
+        // is the shortest, or that there is none.
+        let budget = Bounds {
+            endless: SCENE_ENDLESS,
+            ..bounds(play.budget.states as usize)
+        };
+        let near = self.ask(name, question, Method::Every, budget);
+        if near.complete || near.broken.is_some() || self.is_over {
+            return near;
+        }
+
+        let question = Question {
+            within,
+            ..question.clone()
+        };
+        let bounded = self.search_far(name, play, &question);
+        if bounded.broken.is_none() && asked_for(play, &near).is_some() {
+            return near;
+        }
+
+        Finding {
+            complete: false,
+            depth: near.depth,
+            states: near.states.max(bounded.states),
+            ..bounded
+        }
+    }
+
+    /// Searches up to [`FIND_STATES`] states. If the search can never end, its progress line says
+    /// so, and it stops early once it has the run that the scene asks for.
+    fn search_far(&mut self, name: &str, play: &Play, question: &Question<'_>) -> Finding {
+        let far = bounds(FIND_STATES.max(play.budget.states as usize));
+        let until_endless = Bounds {
+            endless: SCENE_ENDLESS,
+            ..far
+        };
+
+        let finding = self.ask(name, question, Method::Every, until_endless);
+        if finding.unbounded.is_none() || asked_for(play, &finding).is_some() || self.is_over {
+            return finding;
+        }
+
+        let states = grouped(far.states as u64);
+        let name = format!("{name} (endless; stops at {states} states)");
+        self.ask(&name, question, Method::Every, far)
     }
 }
 

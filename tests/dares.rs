@@ -1,0 +1,84 @@
+//! The search for a game ends soon, even if readers can play for ever.
+
+use crate::deck::{HEADER, inputs, page};
+use std::ops::ControlFlow;
+use synod::diagnostic::{Diagnostics, report};
+use synod::site::{self, Progress};
+use synod::verify::session::News;
+
+/// Readers can knock as often as they like, and every knock stays under way until they deliver it.
+const DOOR: &str = r#"
+role guest
+    patience = 1
+
+    action knock by hand
+        when patience > 0
+        send knock() to hosts
+
+role host
+    heard = 0  "heard"
+
+    on knock() from g
+        heard = heard + 1
+
+goal twice
+    host(1).heard = 2
+invariant counts_up
+    host(1).heard >= 0
+"#;
+
+const BOUND: &str = "search every order of 1 guest, 1 host, clicks 4\n";
+
+/// Builds a game, and stops at a search of it that goes far beyond its bounds. Returns the page or
+/// the name of that search.
+fn game(protocol: &str, claim: &str) -> Result<String, String> {
+    let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t1\n");
+    let scenes = format!(
+        "[scene.a]\nslides = [0]\nprotocol = \"p\"\ncast = {{ guest = 1, host = 1 }}\n\
+         drive = \"network\"\ndare = \"{claim}\"\n"
+    );
+    let mut deck = inputs(table.as_bytes(), &scenes);
+    let files = &mut deck.content.files;
+    files.insert("protocols/p.protocol".into(), protocol.into());
+
+    let mut too_long = None;
+    let mut on_progress = |progress: Progress<'_>| match progress {
+        Progress::Searches(News::Search { of, states, .. }) if states > 50_000 => {
+            too_long = Some(of.to_string());
+            ControlFlow::Break(())
+        }
+        _ => ControlFlow::Continue(()),
+    };
+    let mut found = Diagnostics::new();
+    let site = site::build(&deck, &mut on_progress, &mut found);
+
+    if let Some(search) = too_long {
+        return Err(search);
+    }
+    let site = site.unwrap_or_else(|| panic!("{}", report::render(&found)));
+    Ok(page(&site, "index.html"))
+}
+
+#[test]
+fn the_search_stops_when_it_has_the_fewest_moves() {
+    for protocol in [DOOR.to_string(), format!("{DOOR}{BOUND}")] {
+        let page = game(&protocol, "twice").expect("the search is short");
+        assert!(page.contains("possible in 4"));
+    }
+}
+
+#[test]
+fn a_game_that_cannot_be_won_is_searched_within_the_bounds_of_its_protocol() {
+    let page = game(&format!("{DOOR}{BOUND}"), "counts_up").expect("the search is short");
+
+    // Readers may click more often, so the page must not say that all states were tried.
+    let (_, dare) = page.split_once("\"dare\":[null,").expect("no run wins");
+    let (tried, _) = dare.split_once(']').expect("the list ends");
+    assert!(tried.ends_with(",false"), "{tried}");
+}
+
+#[test]
+fn a_search_without_bounds_says_that_it_is_endless() {
+    let search = game(DOOR, "counts_up").expect_err("the search is long");
+    assert!(search.contains("endless; stops at 3,000,000"), "{search}");
+}
