@@ -7,6 +7,7 @@
 mod ahead;
 mod beginnings;
 mod called;
+mod checkout;
 mod choices;
 mod colours;
 mod command;

@@ -29,12 +29,18 @@ fn read() -> TemplateFiles {
         for file in folder.files() {
             let path = file.path().to_string_lossy().replace('\\', "/");
             let text = file.contents_utf8().expect("templates are text");
-            let source = Source::new(format!("{PATH}{path}"), text);
+            let source = source(&path, text);
             sources.insert(path, source);
         }
     }
 
     sources
+}
+
+/// A built-in file. It has CRLF if the program was compiled from such a checkout, and pages must
+/// not depend on that.
+fn source(path: &str, text: &str) -> Arc<Source> {
+    Source::new(format!("{PATH}{path}"), text.replace("\r\n", "\n"))
 }
 
 /// Whether a template belongs to the program and not to the deck.
@@ -67,4 +73,12 @@ pub fn words(language: &str, files: &TemplateFiles, diagnostics: &mut Diagnostic
     let words = Words::read(spoken, source, english, diagnostics);
     let is_foreign = words::is_right_to_left(language) && !words::is_right_to_left(spoken);
     if is_foreign { words.isolated() } else { words }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_checkout_with_crlf_has_the_same_templates() {
+        assert_eq!(super::source("a.css", "a {\r\n}\r\n").text, "a {\n}\n");
+    }
 }

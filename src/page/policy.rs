@@ -79,6 +79,8 @@ fn policy<'c>(all: impl Iterator<Item = &'c Code> + Clone) -> String {
 
 /// The CSP source expression that allows an inline script or style with this content.
 pub fn source(content: &str) -> String {
+    // A browser turns every line ending into a line feed before it computes the hash.
+    let content = content.replace("\r\n", "\n").replace('\r', "\n");
     format!(
         "'sha256-{}'",
         BASE64_STANDARD.encode(Sha256::digest(content))
@@ -266,6 +268,11 @@ mod tests {
         let html = page.as_bytes().to_vec().into();
         let code = Code::of(page);
         super::seal(Unsealed { html, code }).html.text()
+    }
+
+    #[test]
+    fn a_script_with_crlf_has_the_hash_that_a_browser_computes() {
+        assert_eq!(super::source("a;\r\nb;\r"), super::source("a;\nb;\n"));
     }
 
     #[test]
