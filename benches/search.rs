@@ -64,6 +64,12 @@ impl Measured {
 }
 
 fn main() {
+    assert_eq!(
+        env!("SYNOD_OPT_LEVEL"),
+        "3",
+        "stateright is compiled as a part of this benchmark, so the comparison would be unfair"
+    );
+
     let program = paxos();
     let cores = std::thread::available_parallelism().map_or(1, |cores| cores.get());
     beside_others(&program, cores);
@@ -101,7 +107,7 @@ fn beside_others(program: &Program, cores: usize) {
                 start.states, start.seconds
             );
         }
-        Err(missing) => println!("TLC is left out: {missing}; tests/run installs it."),
+        Err(missing) => println!("TLC is left out: {missing}; `tests/run full` installs it."),
     }
 }
 
@@ -232,13 +238,25 @@ fn ours((report, seconds): &(Finding, f64)) -> Measured {
     }
 }
 
+/// The faster of stateright's two searches. Only the breadth-first one finds shortest runs as ours
+/// does, but both visit every state.
 fn stateright(cast: Cast, threads: usize) -> Measured {
-    let checker = cast.model().checker();
-    let checker = checker
-        .finish_when(HasDiscoveries::AllOf(["none"].into()))
-        .threads(threads);
+    let checker = || {
+        let never = HasDiscoveries::AllOf(["none"].into());
+        cast.model().checker().finish_when(never).threads(threads)
+    };
+
+    let breadth_first = timed(|| checker().spawn_bfs().join());
+    let depth_first = timed(|| checker().spawn_dfs().join());
+    assert_eq!(breadth_first.states, depth_first.states);
+    std::cmp::min_by(breadth_first, depth_first, |a, b| {
+        a.seconds.total_cmp(&b.seconds)
+    })
+}
+
+fn timed<M: Model, C: Checker<M>>(search: impl FnOnce() -> C) -> Measured {
     let started = Instant::now();
-    let checker = checker.spawn_bfs().join();
+    let checker = search();
     Measured {
         seconds: started.elapsed().as_secs_f64(),
         states: checker.unique_state_count() as u64,
