@@ -17,6 +17,10 @@ const SETTINGS: &str = "title = \"A deck\"\n";
 type Files = BTreeMap<String, Vec<u8>>;
 
 #[test]
+#[cfg_attr(
+    not(target_arch = "x86_64"),
+    ignore = "instructions are only recorded for x86-64"
+)]
 fn builds_take_no_more_instructions_than_before() {
     let [few, many] = [24, 224].map(|n_slides| instructions(&texts(n_slides), &["build"]));
     let mut kept = Files::new();

@@ -23,20 +23,34 @@ fn builds_do_no_more_than_before() {
     no_more_than_before("work.txt", &[texts(), lesson()].concat());
 }
 
-/// Compares counts with those in a file of `tests/golden`, which is written if it is missing.
+#[test]
+fn counts_without_a_baseline_fail() {
+    let check = || no_more_than("missing.txt", &[("steps", 1)]);
+    assert!(std::panic::catch_unwind(check).is_err());
+}
+
+/// Compares counts with those in a file of `tests/golden`.
 ///
 /// Each may grow by a tenth. If yours has to grow further, run the test with `UPDATE_EXPECT=1`, and
 /// say in the commit why it is worth that.
 pub fn no_more_than_before(file: &str, now: &[(&str, u64)]) {
-    let path = root().join("tests/golden").join(file);
-    if std::env::var_os("UPDATE_EXPECT").is_some() || !path.exists() {
+    if std::env::var_os("UPDATE_EXPECT").is_some() {
         let lines = now
             .iter()
             .map(|(what, count)| format!("{count:>9} {what}\n"));
-        fs::write(&path, lines.collect::<String>()).expect("it can be written");
+        fs::write(baseline(file), lines.collect::<String>()).expect("it can be written");
     }
+    no_more_than(file, now);
+}
 
-    let text = fs::read_to_string(path).expect("it is there");
+fn baseline(file: &str) -> PathBuf {
+    root().join("tests/golden").join(file)
+}
+
+fn no_more_than(file: &str, now: &[(&str, u64)]) {
+    let text = fs::read_to_string(baseline(file)).unwrap_or_else(|error| {
+        panic!("there is nothing to compare with: {file}: {error}; UPDATE_EXPECT=1 writes it")
+    });
     let before = text
         .lines()
         .filter_map(|line| line.trim_start().split_once(' '));
