@@ -43,7 +43,7 @@ impl Styles {
             if built_in::is_ours(file) {
                 ours(file)
             } else {
-                older::with_fallbacks(&shortened(&file.text))
+                embeddable(&older::with_fallbacks(&shortened(&file.text)))
             }
         })
     }
@@ -82,9 +82,14 @@ fn shortened(text: &str) -> String {
     let mut parts = lines.split("\n/*");
     let first = parts.next().unwrap_or_default();
     let after = parts.map(|part| part.split_once("*/").map_or("", |(_, after)| after));
-    let style: String = [first].into_iter().chain(after).collect();
-    // A browser ends a style at the first `</style`, even inside a string.
-    style.replace("</", "<\\/")
+    [first].into_iter().chain(after).collect()
+}
+
+/// A style that cannot end its element, neither alone nor with the style that follows it. A browser
+/// ends the element at the first `</style`, even inside a string. This step comes last, because
+/// fallbacks join text that was apart.
+fn embeddable(style: &str) -> String {
+    style.trim_end_matches('<').replace("</", "<\\/")
 }
 
 /// Spaces that separate nothing, each with what means the same.
@@ -125,9 +130,24 @@ mod tests {
                 "/* one\n  two */ a { b: \"/* three */\" }\n/* four",
                 "a { b: \"/* three */\" }",
             ),
-            ("a { b: \"</style>\" }", "\na { b: \"<\\/style>\" }"),
         ] {
             assert_eq!(shortened(css).trim_start_matches(' '), expected);
+        }
+    }
+
+    #[test]
+    fn no_style_can_end_its_element() {
+        for (theme, page, expected) in [
+            ("a { b: \"</style>\" }", "", "\"<\\/style>\""),
+            ("a { color: light-dark(<, <)/style> }", "", "<\\/style>"),
+            ("<", "/**//style>", "/style>"),
+        ] {
+            let mut files = built_in::sources();
+            for (path, text) in [("theme/own.css", theme), ("style/page.css", page)] {
+                files.insert(path.to_string(), Source::new(path, text));
+            }
+            let style = Styles::new(&files, "theme/own.css").with(&[]);
+            assert!(style.contains(expected) && !style.contains("</"), "{theme}");
         }
     }
 
