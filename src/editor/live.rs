@@ -1,6 +1,7 @@
 //! Turns the pages of a deck into pages that follow its author: they show mistakes, load themselves
 //! again after a change, and can be edited.
 
+use crate::deck::code::escaped;
 use crate::diagnostic::{Diagnostics, report};
 use crate::page::contents::Contents;
 use crate::page::{policy, wire};
@@ -173,6 +174,8 @@ fn with_live(name: &str, hash: &str, token: &str, page: &str) -> String {
     };
     let live = policy::source(LIVE);
     let allowed = format!("connect-src 'self'; script-src {own}{live} ");
+    // The page of a translation is named after its file, which may have any name.
+    let name = escaped(name).replace('"', "&quot;");
     let script =
         format!("<script data-page=\"{name}\" data-build=\"{hash}\"{token}>{LIVE}</script>");
     // A page without scripts has a policy that allows none.
