@@ -1,10 +1,12 @@
 //! Opens the program like somebody who double-clicks it: in a terminal of its own, without a command.
 
 use serde_json::Value;
-use std::fs;
-use std::io::{BufRead, BufReader, Read, Write};
+use std::env;
+use std::fs::{self, Permissions};
+use std::io::{BufRead, BufReader, Lines, Read, Write};
 use std::net::TcpStream;
-use std::process::{Command, Stdio};
+use std::os::unix::fs::{PermissionsExt, symlink};
+use std::process::{Child, ChildStdout, Command, Stdio};
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
@@ -26,64 +28,139 @@ fn ask(port: &str, request: &str, headers: &str, body: &str) -> String {
         .to_string()
 }
 
+/// The program in a folder that has the lesson `mine`.
+struct Started {
+    folder: TempDir,
+    /// The current folder. It has a browser, which writes each address into `opened`.
+    elsewhere: TempDir,
+    terminal: Child,
+    /// If nobody kept its output open, the terminal would end.
+    _output: Lines<BufReader<ChildStdout>>,
+    port: String,
+}
+
+impl Started {
+    fn new() -> Started {
+        let folder = TempDir::new().expect("a folder can be made");
+        let program = folder.path().join("synod");
+        // A file that this process has written may still be open in a child of another test.
+        let mut copy = Command::new("cp");
+        let copy = copy.arg(env!("CARGO_BIN_EXE_synod")).arg(&program).status();
+        assert!(copy.expect("it starts").success());
+        let new = Command::new(&program)
+            .args(["new", "mine", "-q"])
+            .current_dir(&folder)
+            .status();
+        assert!(new.expect("it starts").success());
+
+        let elsewhere = TempDir::new().expect("a folder can be made");
+        let browser = elsewhere.path().join("xdg-open");
+        fs::write(&browser, "#!/bin/sh\necho \"$1\" >>opened\n").expect("it can be written");
+        fs::set_permissions(&browser, Permissions::from_mode(0o755)).expect("it is ours");
+        let path = env::var("PATH").expect("there are programs");
+
+        let mut terminal = Command::new("script")
+            .args(["--quiet", "--command"])
+            .arg(&program)
+            .arg("/dev/null")
+            .env("PATH", format!("{}:{path}", elsewhere.path().display()))
+            .current_dir(&elsewhere)
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .expect("there is a terminal");
+        let mut output = BufReader::new(terminal.stdout.take().expect("it is piped")).lines();
+        let mut lines = output.by_ref().map_while(Result::ok);
+        let port = lines.find_map(|line| {
+            let (_, rest) = line.split_once("127.0.0.1:")?;
+            rest.split('/').next().map(str::to_string)
+        });
+        Started {
+            folder,
+            elsewhere,
+            terminal,
+            _output: output,
+            port: port.expect("it says where"),
+        }
+    }
+
+    /// Chooses something on the page. Returns why that has failed, or nothing.
+    fn choose(&self, choice: &str) -> String {
+        let page = ask(&self.port, "GET /", "", "");
+        let (_, rest) = page.split_once("data-token=\"").expect("it has a token");
+        let token = rest.split('"').next().unwrap_or_default();
+        let header = format!("X-Synod-Token: {token}\r\n");
+        ask(&self.port, "POST /choose", &header, choice)
+    }
+
+    /// Waits until the browser has opened this many pages, and returns their addresses.
+    fn opened(&self, count: usize) -> Vec<String> {
+        let start = Instant::now();
+        loop {
+            let text = fs::read_to_string(self.elsewhere.path().join("opened")).unwrap_or_default();
+            if text.lines().count() >= count {
+                return text.lines().map(str::to_string).collect();
+            }
+            assert!(start.elapsed() < Duration::from_secs(240), "{text}");
+            std::thread::sleep(Duration::from_millis(20));
+        }
+    }
+}
+
+impl Drop for Started {
+    /// Ctrl+C ends it. If only its terminal ended, it would go on where hang-ups are ignored.
+    fn drop(&mut self) {
+        let mut keys = self.terminal.stdin.take().expect("it is piped");
+        keys.write_all(b"\x03").expect("it reads");
+        self.terminal.wait().expect("it ends");
+    }
+}
+
 #[test]
 fn a_double_click_opens_a_page_with_the_lessons_around_the_program() {
-    let folder = TempDir::new().expect("a folder can be made");
-    let program = folder.path().join("synod");
-    fs::copy(env!("CARGO_BIN_EXE_synod"), &program).expect("it can be copied");
-    let new = Command::new(&program)
-        .args(["new", "mine", "-q"])
-        .current_dir(&folder)
-        .status();
-    assert!(new.expect("it starts").success());
-
-    let elsewhere = TempDir::new().expect("a folder can be made");
-    let mut terminal = Command::new("script")
-        .args(["--quiet", "--command"])
-        .arg(&program)
-        .arg("/dev/null")
-        .env("BROWSER", "true")
-        .current_dir(&elsewhere)
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .expect("there is a terminal");
-    let said = BufReader::new(terminal.stdout.take().expect("it is piped"));
-    let mut lines = said.lines().map_while(Result::ok);
-    let line = lines
-        .find(|line| line.contains("127.0.0.1:"))
-        .expect("it says where");
-    let port = line
-        .split("127.0.0.1:")
-        .nth(1)
-        .and_then(|rest| rest.split('/').next());
-    let port = port.expect("there is a port");
-
+    let started = Started::new();
+    let (port, folder) = (&started.port, started.folder.path());
     let lists: Value = serde_json::from_str(&ask(port, "GET /lessons", "", "")).expect("JSON");
     assert_eq!(lists["own"][0]["name"], "mine");
-    let page = ask(port, "GET /", "", "");
-    let token = page
-        .split("data-token=\"")
-        .nth(1)
-        .and_then(|rest| rest.split('"').next());
-    let header = format!("X-Synod-Token: {}\r\n", token.expect("the page knows it"));
 
     // Another website does not know the token.
     ask(port, "POST /choose", "", "{\"new\":null}");
-    assert!(!folder.path().join("lesson").exists());
+    assert!(!folder.join("lesson").exists());
 
-    ask(port, "POST /choose", &header, "{\"new\":null}");
-    let start = Instant::now();
-    while !folder.path().join("lesson/dist/index.html").exists() {
-        assert!(
-            start.elapsed() < Duration::from_secs(240),
-            "it is not watched"
-        );
-        std::thread::sleep(Duration::from_millis(20));
+    assert_eq!(started.choose("{\"new\":null}"), "");
+    assert!(folder.join("lesson/dist/index.html").exists());
+}
+
+#[test]
+fn a_lesson_that_is_opened_twice_is_watched_once() {
+    let started = Started::new();
+    started.opened(1);
+    for _ in 0..2 {
+        assert_eq!(started.choose("{\"open\":\"mine\"}"), "");
     }
+    let addresses = started.opened(3);
+    assert_ne!(addresses[0], addresses[1]);
+    assert_eq!(addresses[1], addresses[2]);
+}
 
-    // Ctrl+C ends it. If only its terminal ended, it would go on where hang-ups are ignored.
-    let mut keys = terminal.stdin.take().expect("it is piped");
-    keys.write_all(b"\x03").expect("it reads");
-    terminal.wait().expect("it ends");
+#[test]
+fn the_page_hears_why_a_lesson_cannot_be_written_or_watched() {
+    let started = Started::new();
+    let folder = started.folder.path();
+    // Permissions would not stop root.
+    symlink("missing/place", folder.join("lesson")).expect("a link can be made");
+    let reason = started.choose("{\"new\":null}");
+    assert!(
+        reason.starts_with("cannot") && reason.contains("lesson"),
+        "{reason}"
+    );
+
+    let output = folder.join("mine/dist");
+    fs::remove_dir_all(&output).expect("it is ours");
+    symlink("content", &output).expect("a link can be made");
+    let reason = started.choose("{\"open\":\"mine\"}");
+    assert!(reason.contains("contains the other"), "{reason}");
+
+    fs::remove_file(&output).expect("it is ours");
+    assert_eq!(started.choose("{\"open\":\"mine\"}"), "");
 }

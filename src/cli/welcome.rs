@@ -3,7 +3,7 @@
 
 use crate::cli::arguments::{Options, WatchOptions};
 use crate::cli::watch::serve::{knows, listen, only_here, token};
-use crate::cli::watch::{PORT, watch};
+use crate::cli::watch::{PORT, watch_and_report};
 use crate::cli::{Failure, complain, files, open_page, say, starter};
 use crate::editor::starter::Lesson;
 use crate::site;
@@ -15,11 +15,14 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use serde::Deserialize;
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::mpsc::{Sender, channel};
+use std::thread::{self, Scope};
+use tokio::sync::oneshot;
 
 /// The page is that of the studio, with another script.
 const PAGE: &str = include_str!("../studio/index.html");
@@ -33,7 +36,13 @@ enum Choice {
     Open(String),
     /// A new lesson: a copy of one that comes with Synod, or a small one.
     New(Option<String>),
-    /// Nothing more.
+}
+
+/// What the main thread waits for.
+enum Event {
+    /// A choice, and where to send whether its lesson has opened, or why not.
+    Chosen(Choice, oneshot::Sender<Result<(), String>>),
+    /// An interrupt.
     Stop,
 }
 
@@ -45,19 +54,19 @@ struct Served {
     lessons: Value,
     /// Whoever knows it has read the page, which no other website can do.
     token: String,
-    choices: Sender<Choice>,
+    events: Sender<Event>,
 }
 
 /// Serves the page, and watches what is opened there, until it is interrupted.
 pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
-    let (choices, chosen) = channel();
+    let (events, received) = channel();
     let folder = lessons_folder();
     let lesson = |one: &Lesson| json!({ "name": one.name, "title": one.title() });
     let served = Served {
         folder: folder.clone().into(),
         lessons: lessons.iter().map(lesson).collect(),
         token: token()?,
-        choices: choices.clone(),
+        events: events.clone(),
     };
 
     let router = Router::new()
@@ -71,7 +80,7 @@ pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
         .with_state(served)
         .layer(from_fn(only_here));
     let port = listen(PORT, router, move || {
-        let _ = choices.send(Choice::Stop);
+        let _ = events.send(Event::Stop);
     })?;
 
     let address = format!("http://127.0.0.1:{port}/");
@@ -81,18 +90,26 @@ pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
     )?;
     open_page(&address);
 
-    std::thread::scope(|scope| {
-        for choice in chosen {
+    thread::scope(|scope| {
+        let mut addresses = BTreeMap::new();
+        while let Ok(Event::Chosen(choice, reply)) = received.recv() {
             let deck = match choice {
-                Choice::Stop => break,
                 Choice::Open(name) => Ok(folder.join(name)),
                 Choice::New(name) => begin(&folder, lessons, name.as_deref()),
             };
-            scope.spawn(move || {
-                if let Err(failure) = deck.and_then(|deck| open(options, &deck, lessons)) {
-                    complain(&format!("{}\n", failure.into_message()));
+            let opened = deck.and_then(|deck| {
+                if !addresses.contains_key(&deck) {
+                    addresses.insert(deck.clone(), start_watch(scope, options, &deck, lessons)?);
                 }
+                open_page(&addresses[&deck]);
+                Ok(())
             });
+
+            let opened = opened.map_err(Failure::into_message);
+            if let Err(message) = &opened {
+                complain(&format!("{message}\n"));
+            }
+            let _ = reply.send(opened);
         }
     });
     Ok(())
@@ -131,17 +148,31 @@ fn begin(folder: &Path, lessons: &[Lesson], name: Option<&str>) -> Result<PathBu
     Ok(place)
 }
 
-/// Watches a lesson, and opens it in the browser.
-fn open(options: &Options, deck: &Path, lessons: &[Lesson]) -> Result<(), Failure> {
+/// Watches a lesson in another thread. Returns its address as soon as it is served.
+fn start_watch<'scope>(
+    scope: &'scope Scope<'scope, '_>,
+    options: &Options,
+    deck: &Path,
+    lessons: &'scope [Lesson],
+) -> Result<String, Failure> {
     let mut options = files::options_for(options, deck);
     options.out = deck.join("dist");
     let chosen = WatchOptions {
-        open: true,
+        open: false,
         port: PORT,
         poll: false,
         notes: false,
     };
-    watch(&options, &chosen, None, lessons)
+
+    let (started, start) = channel();
+    scope.spawn(move || {
+        let on_serving = |address: &str| drop(started.send(Ok(address.to_string())));
+        if let Err(failure) = watch_and_report(&options, &chosen, None, lessons, on_serving) {
+            let _ = started.send(Err(failure));
+        }
+    });
+    let stopped = |_| Failure::Machine(format!("cannot watch `{}`", deck.display()));
+    start.recv().map_err(stopped)?
 }
 
 async fn page(State(served): State<Served>) -> Response {
@@ -183,10 +214,11 @@ async fn list(State(served): State<Served>) -> Response {
     text("application/json", lists.to_string())
 }
 
-/// Takes what somebody has chosen. Only the page itself knows the token.
-async fn choose(State(served): State<Served>, headers: HeaderMap, request: Request) -> StatusCode {
+/// Opens the chosen lesson, or responds with the reason why it cannot. Only the page itself knows
+/// the token.
+async fn choose(State(served): State<Served>, headers: HeaderMap, request: Request) -> Response {
     if !knows(&headers, &served.token) {
-        return StatusCode::FORBIDDEN;
+        return StatusCode::FORBIDDEN.into_response();
     }
     let text = axum::body::to_bytes(request.into_body(), 1 << 10).await;
     let choice = text
@@ -195,13 +227,17 @@ async fn choose(State(served): State<Served>, headers: HeaderMap, request: Reque
     let is_here = |choice: &Choice| match choice {
         // A name leads to no other folder.
         Choice::Open(name) => Path::new(name).file_name() == Some(name.as_ref()),
-        _ => true,
+        Choice::New(_) => true,
     };
-    match choice.filter(is_here) {
-        Some(choice) => {
-            let _ = served.choices.send(choice);
-            StatusCode::NO_CONTENT
-        }
-        None => StatusCode::BAD_REQUEST,
+    let Some(choice) = choice.filter(is_here) else {
+        return StatusCode::BAD_REQUEST.into_response();
+    };
+
+    let (reply, opened) = oneshot::channel();
+    let _ = served.events.send(Event::Chosen(choice, reply));
+    match opened.await {
+        Ok(Ok(())) => StatusCode::NO_CONTENT.into_response(),
+        Ok(Err(message)) => (StatusCode::INTERNAL_SERVER_ERROR, message).into_response(),
+        Err(_) => StatusCode::SERVICE_UNAVAILABLE.into_response(),
     }
 }

@@ -15,9 +15,18 @@ const { token = "" } = find("script").dataset;
 async function choose(choice) {
   const headers = { "X-Synod-Token": token };
   const request = { method: "POST", headers, body: JSON.stringify(choice) };
-  const { ok } = await fetch("choose", request).catch(() => ({ ok: false }));
-  find("#said").textContent = ok ? "" : "Synod is not running any more. Open it again.";
-  if (ok) setTimeout(list, 2000);
+  document.body.ariaBusy = "true";
+  const response = await fetch("choose", request).catch(() => undefined);
+  document.body.ariaBusy = "false";
+  find("#said").textContent = response?.ok ? "" : await failure(response);
+  if (response?.ok) list();
+}
+
+/** Why a lesson has not opened. @param {Response | undefined} response */
+async function failure(response) {
+  if (response?.status === 500) return `This lesson cannot be opened: ${await response.text()}.`;
+  if (response?.status === 403) return "Synod has been started again. Load this page again.";
+  return "Synod is not running any more. Open it again.";
 }
 
 /** @type {(title: string, choice: Parameters<typeof choose>[0], words?: string) => HTMLElement} */

@@ -52,6 +52,17 @@ pub fn watch(
     trace_deck: Option<TraceDeck>,
     lessons: &[Lesson],
 ) -> Result<(), Failure> {
+    watch_and_report(options, chosen, trace_deck, lessons, |_| {})
+}
+
+/// The same as [`watch`], and calls `on_serving` with the address once the deck is served there.
+pub fn watch_and_report(
+    options: &Options,
+    chosen: &WatchOptions,
+    trace_deck: Option<TraceDeck>,
+    lessons: &[Lesson],
+    on_serving: impl FnOnce(&str),
+) -> Result<(), Failure> {
     output::apart(&options.out, &[&options.content, options.templates()])?;
     let told = trace_deck
         .as_ref()
@@ -99,6 +110,7 @@ pub fn watch(
     if chosen.open {
         open_page(&address);
     }
+    on_serving(&address);
 
     loop {
         match changes.wait() {
