@@ -11,6 +11,7 @@ use std::path::Path;
 use synod::archive::{self, Files};
 use synod::diagnostic::Diagnostics;
 use synod::editor::studio::Studio;
+use synod::page::policy::Code;
 use synod::site::{self, Folder, Inputs};
 
 /// What the program answers, and the files that belong to it.
@@ -171,6 +172,174 @@ fn what_somebody_has_played_becomes_a_story() {
         scenes.contains("{ say = \"Client 2 asks for the lock.\", do = \"client 2: ask\" }"),
         "{scenes}"
     );
+}
+
+/// Adds text files to the lesson.
+fn add(studio: &mut Studio, files: &[(&str, &str)]) -> Files {
+    let files = files.iter();
+    let files: Files = files
+        .map(|(name, text)| (name.to_string(), text.as_bytes().to_vec()))
+        .collect();
+    let question = json!({ "do": "files", "removed": [] });
+    ask(studio, &question, files.clone());
+    files
+}
+
+/// Builds the lesson. Returns the answer, and the news for its pages.
+fn build(studio: &mut Studio) -> (Value, Value) {
+    let (built, _) = ask(studio, &json!({ "do": "build" }), Files::new());
+    let news = built["news"].as_str().expect("pages hear of a build");
+    let news = serde_json::from_str(news).expect("it is JSON");
+    (built, news)
+}
+
+/// Every page that the studio serves for a lesson without mistakes, with its name.
+fn served_pages(studio: &mut Studio) -> Vec<(String, String)> {
+    let (_, news) = build(studio);
+    assert_eq!(news["mistakes"], "");
+    let names = news["pages"].as_object().expect("there are pages").keys();
+    let pages = names.map(|name| {
+        let question = json!({ "do": "page", "path": name, "query": "" });
+        let (answer, _) = ask(studio, &question, Files::new());
+        let page = answer["page"].as_str().expect("it is served");
+        (name.clone(), page.to_string())
+    });
+    pages.collect()
+}
+
+#[test]
+fn scripts_and_templates_of_a_lesson_are_saved_and_exported_but_never_served() {
+    let (mut studio, mut files) = begun();
+    let plain = served_pages(&mut studio);
+    let head = "<head><script>stranger('head')</script></head>";
+    let own = [
+        ("templates/bundles/first.js", "stranger('first')"),
+        ("templates/bundles/present.js", "stranger('present')"),
+        ("templates/partials/head.html", head),
+        ("templates/print.html", "<body onload='stranger()'></body>"),
+        ("templates/notes.txt", "No template"),
+    ];
+    files.extend(add(&mut studio, &own));
+    assert!(served_pages(&mut studio) == plain);
+
+    let (built, _) = build(&mut studio);
+    let names = own.map(|(name, _)| name.trim_start_matches("templates/"));
+    assert_eq!(built["withheld"], json!(names[..4]));
+
+    let (_, packed) = ask(&mut studio, &json!({ "do": "pack" }), Files::new());
+    let (_, unpacked) = ask(&mut studio, &json!({ "do": "unpack" }), packed);
+    assert_eq!(unpacked, files);
+
+    let export = json!({ "do": "finish", "makes": "single" });
+    let (_, exported) = ask(&mut studio, &export, Files::new());
+    let page = exported.into_values().next().expect("it is exported");
+    assert!(String::from_utf8_lossy(&page).contains("stranger('head')"));
+    assert!(served_pages(&mut studio) == plain);
+
+    let remove = json!({ "do": "files", "removed": own.map(|(name, _)| name) });
+    ask(&mut studio, &remove, Files::new());
+    assert_eq!(build(&mut studio).0["withheld"], json!([]));
+}
+
+/// Markup that leaves whatever text, attribute, style or script it is in.
+const MARKUP: &str = "'\"></style></script></title><img src=stranger onerror=stranger()>";
+
+/// The deck about Paxos has nearly every kind of slide.
+#[test]
+fn styles_words_and_drawings_are_used_but_add_no_markup() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let read = |name: &str| fs::read_to_string(root.join(name)).expect("it is in the project");
+    let mut studio = Studio::default();
+    for folder in ["content", "content/protocols"] {
+        for entry in fs::read_dir(root.join(folder)).expect("it is in the project") {
+            let entry = entry.expect("it can be read");
+            if let Ok(text) = fs::read_to_string(entry.path()) {
+                let name = format!("{folder}/{}", entry.file_name().display());
+                add(&mut studio, &[(&name, &text)]);
+            }
+        }
+    }
+
+    let marked = format!(" = \"Mine{}", MARKUP.replace('"', "\\\""));
+    let words = read("templates/words/en.toml").replace(" = \"", &marked);
+    let theme = read("templates/theme/calm.css")
+        + "a { color: light-dark(<, <)/style><img src=stranger> }\n"
+        + &format!(".mine {{ --mine: 1 }} /* {MARKUP} */");
+    let drawing = "<svg xmlns='http://www.w3.org/2000/svg' width='9' height='9' \
+                   onload='stranger()'><script>stranger()</script></svg>";
+    let settings = format!("logo = \"logo.svg\"\n{}", read("content/deck.toml"));
+    let own = [
+        ("templates/words/en.toml", &*words),
+        ("templates/theme/calm.css", &theme),
+        ("content/logo.svg", drawing),
+        ("content/deck.toml", &settings),
+    ];
+    add(&mut studio, &own);
+
+    let pages = served_pages(&mut studio);
+    let is_used = |page: &str| page.contains("Mine") && page.contains(".mine");
+    assert!(pages.iter().filter(|(_, page)| is_used(page)).count() > 20);
+    for (name, page) in pages {
+        let code = Code::of(&page);
+        let place = page.find("</title><img").unwrap_or(0);
+        let before = &page[page.floor_char_boundary(place.saturating_sub(200))..place];
+        assert!(code.handlers.is_empty(), "{name}: {before}");
+        assert_eq!(code.addresses, [""; 0], "{name}");
+        assert!(!page.contains("<script>stranger"), "{name}");
+    }
+
+    // Opened as a document, a drawing would run its script.
+    for path in ["logo.svg", "content/logo.svg", "../content/logo.svg"] {
+        let question = json!({ "do": "page", "path": path, "query": "" });
+        let (answer, _) = ask(&mut studio, &question, Files::new());
+        assert_eq!(answer["page"], Value::Null);
+    }
+}
+
+/// The name of a translation is part of the names of its pages, which they contain.
+#[test]
+fn the_name_of_a_translation_adds_no_markup() {
+    let (mut studio, _) = begun();
+    let name = "content/translations/de\"><img\tsrc=stranger>.tsv";
+    let table = "text\ttranslation\nOne at a time\tDer Reihe nach\n";
+    add(&mut studio, &[(name, table)]);
+    let pages = served_pages(&mut studio);
+    assert!(pages.iter().any(|(name, _)| name.contains("stranger")));
+    for (name, page) in pages {
+        assert!(!page.contains("\"><img\tsrc"), "{name}");
+    }
+}
+
+/// A Mac stores `ü` as two characters, and adds hidden files to an archive.
+#[test]
+fn an_archive_from_a_mac_is_read_as_the_command_reads_it() {
+    let (_, mut files) = begun();
+    let drawing = "<svg xmlns='http://www.w3.org/2000/svg' width='9' height='9'/>";
+    files.insert("content/bru\u{308}cke.svg".to_string(), drawing.into());
+    let settings = files.get_mut("content/deck.toml").expect("it has settings");
+    settings.splice(0..0, "logo = \"br\u{fc}cke.svg\"\n".bytes());
+    for name in [
+        "._deck.toml",
+        "content/protocols/._lock.protocol",
+        "templates/.DS_Store",
+        "templates/theme/._calm.css",
+    ] {
+        files.insert(name.to_string(), vec![0, 5, 22, 7, 0xff]);
+    }
+    let packed = archive::pack("lesson", &files).expect("it is small");
+
+    let mut studio = Studio::default();
+    let packed = [("x.zip".to_string(), packed)].into();
+    let (_, files) = ask(&mut studio, &json!({ "do": "unpack" }), packed);
+    ask(&mut studio, &json!({ "do": "files", "removed": [] }), files);
+    let (built, news) = build(&mut studio);
+    assert_eq!(news["mistakes"], "");
+    assert_eq!(news["warnings"], "");
+    assert_eq!(built["withheld"], json!([]));
+
+    let remove = json!({ "do": "files", "removed": ["content/bru\u{308}cke.svg"] });
+    ask(&mut studio, &remove, Files::new());
+    assert_ne!(build(&mut studio).1["mistakes"], "");
 }
 
 /// The page loads them later than the program.

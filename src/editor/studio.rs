@@ -2,9 +2,13 @@
 //! in, and its pages and whatever has changed in the files go out.
 //!
 //! Questions and answers are JSON, with files beside it. `web/studio/types.js` describes them.
+//!
+//! **Invariant:** the pages that the studio shows contain no script or markup from the deck's own
+//! templates. They share its origin, and with it the storage of all lessons, and any deck may come
+//! from a stranger.
 
 use crate::archive::{self, Files};
-use crate::deck::image;
+use crate::deck::{image, photo};
 use crate::diagnostic::{Diagnostics, report};
 use crate::editor::edits::{Edits, FileChange};
 use crate::editor::live::LiveDeck;
@@ -13,6 +17,7 @@ use crate::site::content::{TABLES, TRANSLATIONS};
 use crate::site::{self, Extras, Inputs, OnBuild, Progress};
 use crate::verify::Searches;
 use crate::verify::cache::ResultCache;
+use anstream::adapter::strip_str;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -75,7 +80,10 @@ pub type Answer = (Value, Files);
 /// A deck that somebody writes.
 pub struct Studio {
     lessons: &'static [Lesson],
+    /// The deck as its pages show it: its templates are only styles and words.
     deck: Inputs,
+    /// The other files in its folder of templates. Only saved copies and exports get them.
+    withheld: Files,
     edits: Edits<'static>,
     /// The results of all searches, also of those that have found mistakes.
     found: ResultCache,
@@ -90,6 +98,7 @@ impl Default for Studio {
         Studio {
             lessons: &[],
             deck: no_deck(),
+            withheld: Files::new(),
             edits: Edits::new(&[]),
             found: ResultCache::default(),
             broken: Default::default(),
@@ -161,14 +170,11 @@ impl Studio {
                 (json!({}), Files::new())
             }
 
-            Request::Copy => (
-                json!({ "found": self.found.write() }),
-                all_files(&self.deck),
-            ),
+            Request::Copy => (json!({ "found": self.found.write() }), self.files()),
 
             Request::Pack => {
                 let folder = archive::folder(&site::title(&self.deck).unwrap_or_default());
-                match archive::pack(&folder, &all_files(&self.deck)) {
+                match archive::pack(&folder, &self.files()) {
                     Ok(bytes) => (json!({}), [(format!("{folder}.zip"), bytes)].into()),
                     Err(error) => cannot(&error.to_string()),
                 }
@@ -193,16 +199,24 @@ impl Studio {
             ..
         } = &mut self.deck;
 
-        for name in removed {
-            match name.strip_prefix(CONTENT) {
-                Some(name) => content.files.remove(name),
-                None => templates.files.remove(name.trim_start_matches(TEMPLATES)),
-            };
+        for name in removed.iter().map(|name| photo::composed(name)) {
+            if let Some(name) = name.strip_prefix(TEMPLATES) {
+                templates.files.remove(name);
+                self.withheld.remove(name);
+            } else if let Some(name) = name.strip_prefix(CONTENT) {
+                content.files.remove(name);
+            }
         }
 
         for (name, bytes) in files {
+            // A Mac stores `ö` as two characters, and authors type it as one.
+            let name = photo::composed(&name);
             if let Some(name) = name.strip_prefix(TEMPLATES) {
-                templates.files.insert(name.to_string(), bytes);
+                if is_style_or_words(name) {
+                    templates.files.insert(name.to_string(), bytes);
+                } else {
+                    self.withheld.insert(name.to_string(), bytes);
+                }
             } else if let Some(name) = name.strip_prefix(CONTENT) {
                 if name == CHECKS {
                     *checks = String::from_utf8(bytes).unwrap_or_default();
@@ -211,6 +225,20 @@ impl Studio {
                 }
             }
         }
+    }
+
+    /// All files of the deck, including the withheld ones.
+    fn files(&self) -> Files {
+        let mut deck = self.deck.clone();
+        deck.templates.files.extend(self.withheld.clone());
+        all_files(&deck)
+    }
+
+    /// The withheld files that the command would read as templates.
+    fn withheld_templates(&self) -> impl Iterator<Item = (&String, &Vec<u8>)> {
+        let endings = ["html", "css", "js", "toml"];
+        let files = self.withheld.iter();
+        files.filter(move |(name, _)| !is_hidden(name) && has_ending(name, &endings))
     }
 
     /// What earlier searches have found.
@@ -261,8 +289,10 @@ impl Studio {
             self.live = self.live.mistaken(mistakes, scene.clone());
         }
 
+        let withheld: Vec<&String> = self.withheld_templates().map(|(name, _)| name).collect();
         let answer = json!({
             "news": self.live.news(),
+            "withheld": withheld,
             "title": site::title(&self.deck),
             "unsearched": unsearched,
             "searched": searched(&self.deck),
@@ -304,12 +334,18 @@ impl Studio {
             single: matches!(makes, Some(Makes::Single)),
             ..Extras::default()
         };
-        let inputs = Inputs {
+        let mut inputs = Inputs {
             checks: self.known(),
             searches: Searches::Now,
             extras,
             ..self.deck.clone()
         };
+        // An export is only downloaded, never shown.
+        if makes.is_some() {
+            let withheld = self.withheld_templates();
+            let withheld = withheld.map(|(name, bytes)| (name.clone(), bytes.clone()));
+            inputs.templates.files.extend(withheld);
+        }
 
         let mut results = ResultCache::default();
         let mut collect = |progress: Progress<'_>| {
@@ -324,7 +360,7 @@ impl Studio {
 
         let mistakes = match &site {
             Some(_) => String::new(),
-            None => report::render(&diagnostics),
+            None => strip_str(&report::render(&diagnostics)).to_string(),
         };
 
         let mut files = Files::new();
@@ -350,7 +386,7 @@ impl Studio {
     }
 }
 
-/// The token of pages that can be edited. No other website can reach them.
+/// The token of pages that can be edited. It is no secret: only our own scripts run on them.
 const TOKEN: &str = "here";
 
 fn no_deck() -> Inputs {
@@ -394,8 +430,7 @@ fn cannot(why: &str) -> Answer {
 
 /// Whether a file in the folder of a deck belongs to it.
 fn is_part(name: &str) -> bool {
-    let ending = name.rsplit('.').next().unwrap_or_default().to_lowercase();
-    let is_in = |endings: &[&str]| endings.contains(&ending.as_str());
+    let is_in = |endings: &[&str]| !is_hidden(name) && has_ending(name, endings);
     if name.starts_with(TRANSLATIONS) {
         return is_in(&TABLES);
     }
@@ -406,9 +441,27 @@ fn is_part(name: &str) -> bool {
     }
 }
 
+/// Whether a template is data that pages escape, so that it cannot add a script to them.
+fn is_style_or_words(name: &str) -> bool {
+    let is_words = name.starts_with("words/") && name.ends_with(".toml");
+    !is_hidden(name) && (is_words || name.ends_with(".css"))
+}
+
+/// Whether the command skips this path. An archive from a Mac has a `._NAME` for many files.
+fn is_hidden(name: &str) -> bool {
+    let mut parts = name.split('/');
+    parts.any(|part| part.starts_with('.') || part == "node_modules")
+}
+
+fn has_ending(name: &str, endings: &[&str]) -> bool {
+    let ending = name.rsplit('.').next().unwrap_or_default();
+    endings.contains(&ending.to_lowercase().as_str())
+}
+
 /// The files of a folder as `synod new` makes it, whatever is around the deck in these files.
 fn deck_folder(files: Files) -> Files {
-    let settings = files.keys().filter(|name| name.ends_with("deck.toml"));
+    let is_settings = |name: &&String| name.rsplit('/').next() == Some("deck.toml");
+    let settings = files.keys().filter(is_settings);
     let first = settings.min_by_key(|name| name.len());
     let Some(place) = first.map(|name| name.trim_end_matches("deck.toml").to_string()) else {
         return Files::new();

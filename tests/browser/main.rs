@@ -139,6 +139,12 @@ in_every_engine! {
     #[ignore = "slow: tests/run full"]
     crate::studio::broken_claim => the_run_that_breaks_a_claim_is_shown_without_a_network,
     #[ignore = "slow: tests/run full"]
+    crate::studio::foreign_scripts => the_studio_runs_no_script_of_a_lesson,
+    #[ignore = "slow: tests/run full"]
+    crate::studio::offline_addresses => the_studio_opens_offline_at_each_address,
+    #[ignore = "slow: tests/run full"]
+    crate::studio::closed_lesson => the_address_of_a_closed_lesson_leads_back_to_it,
+    #[ignore = "slow: tests/run full"]
     crate::lessons::every_slide => every_lesson_plays,
     crate::picture::plays => a_picture_plays_by_itself,
     crate::lines::grow => lines_grow_with_the_run,
@@ -177,6 +183,12 @@ in_one_engine! { in_a_window, WHOLE_CHROMIUM:
 in_one_engine! { in_chromium_only, CHROMIUM:
     #[ignore = "slow: tests/run full"]
     crate::studio::folder => a_lesson_is_in_a_folder,
+    #[ignore = "slow: tests/run full"]
+    crate::studio::forced_reload => the_studio_survives_a_forced_reload,
+    #[ignore = "slow: tests/run full"]
+    crate::studio::full_storage => a_copy_is_saved_when_the_storage_is_full,
+    #[ignore = "slow: tests/run full"]
+    crate::studio::forgotten_window => a_lesson_opens_again_beside_its_presenter_window,
     crate::changes::in_every_deck => no_sentence_is_false_after_any_change_in_any_deck,
     crate::changes::with_weak_conditions => a_sentence_needs_no_conditions_to_stay_true,
     crate::keys::swipe => a_flick_goes_on_and_back,

@@ -4,16 +4,22 @@ use crate::deck::root;
 use crate::edit;
 use crate::engine::Browser;
 use crate::player;
+use serde_json::json;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::ops::ControlFlow;
+use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use synod::archive::{self, Files};
 use synod::diagnostic::Diagnostics;
+use synod::editor::starter;
 use synod::site::{self, Folder, Inputs};
+
+/// Where the studio is on its website. The addresses of lessons contain `/deck/`, too.
+const FOLDER: &str = "/my/deck/studio/";
 
 /// A web server for the files of the studio. Without a network, it hangs up.
 struct Host {
@@ -23,6 +29,16 @@ struct Host {
 
 impl Host {
     fn start() -> Host {
+        Host::with(Files::new())
+    }
+
+    /// The address of a file in the folder of the studio.
+    fn address(&self, name: &str) -> String {
+        format!("http://127.0.0.1:{}{FOLDER}{name}", self.port)
+    }
+
+    /// Serves other files, too, by their paths.
+    fn with(others: Files) -> Host {
         let page = root().join("target/studio/page");
         assert!(
             page.join("synod.wasm.xz").exists(),
@@ -37,7 +53,7 @@ impl Host {
         std::thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 if is_on.load(Ordering::Relaxed) {
-                    let _ = respond(stream, &page);
+                    let _ = respond(stream, &page, &others);
                 }
             }
         });
@@ -46,7 +62,7 @@ impl Host {
 }
 
 /// Sends a file, as any web server does.
-fn respond(mut stream: TcpStream, folder: &std::path::Path) -> std::io::Result<()> {
+fn respond(mut stream: TcpStream, folder: &Path, others: &Files) -> std::io::Result<()> {
     let mut request = Vec::new();
     let mut byte = [0];
     while !request.ends_with(b"\r\n\r\n") && stream.read(&mut byte)? > 0 {
@@ -55,19 +71,20 @@ fn respond(mut stream: TcpStream, folder: &std::path::Path) -> std::io::Result<(
 
     let request = String::from_utf8_lossy(&request);
     let path = request.split(['?', ' ']).nth(1).unwrap_or_default();
-    let name = if path == "/" {
-        "index.html"
-    } else {
-        &path[1..]
+    let name = match path.strip_prefix(FOLDER) {
+        Some("") => "index.html",
+        Some(name) => name,
+        None => path.trim_start_matches('/'),
     };
     let kind = match name.rsplit('.').next() {
         Some("html") => "text/html",
         Some("js") => "text/javascript",
         _ => "application/octet-stream",
     };
-    let (status, body) = match fs::read(folder.join(name)) {
-        Ok(body) => ("200 OK", body),
-        Err(_) => ("404 Not Found", Vec::new()),
+    let body = others.get(path).cloned();
+    let (status, body) = match body.or_else(|| fs::read(folder.join(name)).ok()) {
+        Some(body) => ("200 OK", body),
+        None => ("404 Not Found", Vec::new()),
     };
     let length = body.len();
     write!(
@@ -112,11 +129,15 @@ async fn download(browser: &Browser, button: &str) -> Files {
     browser
         .ask(
             "(URL.createObjectURL = (blob) => { blob.arrayBuffer().then((bytes) => \
-             window.made = [...new Uint8Array(bytes)]); return 'data:,'; }, window.made = null, true)",
+             window.made = [...new Uint8Array(bytes)]); window.type = blob.type; \
+             return 'data:,'; }, HTMLAnchorElement.prototype.click = () => {}, \
+             window.made = null, true)",
         )
         .await;
     browser.click(button).await;
     browser.wait_for("!!window.made").await;
+    // A browser may show other types as a page, which then has the origin of the studio.
+    assert_eq!(browser.ask("window.type").await, "application/octet-stream");
     let made: Vec<u8> = serde_json::from_value(browser.ask("window.made").await).expect("bytes");
     archive::unpack(&made).expect("it is an archive")
 }
@@ -132,8 +153,8 @@ fn inside(files: Files) -> BTreeMap<String, Vec<u8>> {
 /// Opens the studio, and begins a new lesson there.
 async fn begin(browser: &Browser) -> Host {
     let host = Host::start();
-    let address = format!("http://127.0.0.1:{}/", host.port);
-    browser.open(&address).await;
+    // Lessons link to this address.
+    browser.open(&host.address("index.html")).await;
     browser.click("#new").await;
     browser
         .wait_for(&format!("!!{SLIDE}?.querySelector('h1[data-edits]')"))
@@ -224,9 +245,7 @@ async fn forget_the_network(browser: &mut Browser) {
 /// saved is not shown as if it were.
 pub async fn folder(browser: &mut Browser) {
     let host = Host::start();
-    browser
-        .open(&format!("http://127.0.0.1:{}/", host.port))
-        .await;
+    browser.open(&host.address("")).await;
     // Nobody can answer the browser's own dialog here.
     browser
         .ask(
@@ -308,5 +327,143 @@ pub async fn lesson(browser: &mut Browser) {
     }
     assert!(String::from_utf8_lossy(&slides["index.html"]).contains("Mine, offline"));
 
+    forget_the_network(browser).await;
+}
+
+/// A link opens a lesson with scripts of its own. They run neither at once nor when the stored
+/// lesson is opened later, and a saved copy still has them.
+pub async fn foreign_scripts(browser: &mut Browser) {
+    let script = "top.intruded = true";
+    let head = format!("<head><script>{script}</script></head>");
+    let files = starter::files(None).into_iter();
+    let mut files: Files = files
+        .map(|(name, bytes)| (format!("content/{name}"), bytes))
+        .collect();
+    files.insert("templates/bundles/first.js".into(), script.into());
+    files.insert("templates/partials/head.html".into(), head.into());
+    let packed = archive::pack("theirs", &files).expect("it is small");
+    let host = Host::with([("/theirs/lesson.zip".to_string(), packed)].into());
+
+    let mut address = host.address("index.html#copy=/theirs/index.html");
+    for _ in 0..2 {
+        browser.open("about:blank").await;
+        browser.open(&address).await;
+        wait_for_headline(browser, "").await;
+        assert_eq!(browser.ask("'intruded' in window").await, false);
+        let notice = browser.text("#withheld").await;
+        assert!(notice.contains("templates/bundles/first.js"), "{notice}");
+
+        browser.wait_for("!location.hash.includes('copy')").await;
+        let stored = browser.client.current_url().await;
+        address = stored.expect("a page is open").to_string();
+    }
+
+    let saved = inside(download(browser, "#save").await);
+    assert!(files.iter().all(|(name, bytes)| saved[name] == *bytes));
+    browser.click("#back").await;
+    let is_hidden = "document.querySelector('#withheld').hidden";
+    assert_eq!(browser.ask(is_hidden).await, true);
+}
+
+/// After one visit, both addresses of the studio open without a network.
+pub async fn offline_addresses(browser: &mut Browser) {
+    let host = begin(browser).await;
+    host.has_network.store(false, Ordering::Relaxed);
+    for name in ["index.html", "", "index.html?from=mail"] {
+        browser.open("about:blank").await;
+        browser.open(&host.address(name)).await;
+        browser.click("#lessons button").await;
+        wait_for_headline(browser, "").await;
+    }
+    forget_the_network(browser).await;
+}
+
+/// The address of a closed lesson leads back to it, also while a page of the website is open that
+/// is not the studio.
+pub async fn closed_lesson(browser: &mut Browser) {
+    let page = "<!doctype html><link rel=icon href=data:,><iframe></iframe>";
+    let host = Host::with([("/other.html".to_string(), page.into())].into());
+    browser.open(&host.address("")).await;
+    browser.click("#new").await;
+    wait_for_headline(browser, "").await;
+    let lesson = browser.ask(&format!("{SLIDE}.URL")).await;
+
+    browser.open(&host.address("../../../other.html")).await;
+    let show = format!("document.querySelector('iframe').src = {lesson}");
+    browser.ask(&show).await;
+    let link = format!("{SLIDE}.querySelector('a')");
+    browser.wait_for(&format!("!!{link}")).await;
+    let again = browser.ask(&format!("{link}.href")).await;
+    browser.open(again.as_str().expect("it is a link")).await;
+    wait_for_headline(browser, "").await;
+    forget_the_network(browser).await;
+}
+
+/// Ctrl+Shift+R loads the page without its service worker.
+pub async fn forced_reload(browser: &mut Browser) {
+    let _host = begin(browser).await;
+    change_headline(browser, "Mine alone").await;
+    browser.ask("window.isOld = true").await;
+    let reload = json!({ "ignoreCache": true });
+    browser.tell_page("Page.reload", reload).await;
+    browser.wait_for("!window.isOld").await;
+    wait_for_headline(browser, "Mine alone").await;
+    change_headline(browser, "Mine again").await;
+}
+
+/// When the browser has no room left, the lesson still opens, can be saved as a copy, and can be
+/// removed.
+pub async fn full_storage(browser: &mut Browser) {
+    let host = begin(browser).await;
+    change_headline(browser, "Mine alone").await;
+    // The files of the studio have to come from the network, and cannot be cached again.
+    browser.ask("caches.delete('synod-studio')").await;
+    let origin = format!("http://127.0.0.1:{}", host.port);
+    let quota = json!({ "origin": origin, "quotaSize": 1 });
+    browser
+        .tell_page("Storage.overrideQuotaForOrigin", quota)
+        .await;
+    let is_whole = |files: Files| {
+        String::from_utf8_lossy(&inside(files)["content/deck.toml"]).contains("Mine alone")
+    };
+
+    browser.open("about:blank").await;
+    browser.open(&host.address("")).await;
+    browser.click("#lessons button").await;
+    wait_for_headline(browser, "Mine alone").await;
+    assert!(is_whole(download(browser, "#save").await));
+
+    browser.click("#back").await;
+    browser.wait_for("document.body.ariaBusy === 'false'").await;
+    assert!(is_whole(download(browser, "[aria-label^=Save]").await));
+    browser.ask("(window.confirm = () => true, true)").await;
+    browser.click("[aria-label^=Remove]").await;
+    browser
+        .wait_for("document.querySelector('#own').hidden")
+        .await;
+
+    let quota = json!({ "origin": origin });
+    browser
+        .tell_page("Storage.overrideQuotaForOrigin", quota)
+        .await;
+}
+
+/// A presenter window that stays open does not count as another tab with the lesson.
+pub async fn forgotten_window(browser: &mut Browser) {
+    let _host = begin(browser).await;
+    let add = format!(
+        "(window.other = document.createElement('iframe'), \
+         other.src = new URL('present.html', {SLIDE}.URL), document.body.append(other), true)"
+    );
+    browser.ask(&add).await;
+    let has_loaded = "!!other.contentDocument.querySelector('script[data-build]')";
+    browser.wait_for(has_loaded).await;
+
+    browser.click("#back").await;
+    let is_taken_over = "navigator.locks.query().then(({ held }) => \
+                         held.length === 1 && held[0].name.startsWith('synod-live'))";
+    browser.wait_for(is_taken_over).await;
+    browser.click("#lessons button").await;
+    wait_for_headline(browser, "").await;
     forget_the_network(browser).await;
 }

@@ -14,8 +14,8 @@ const DEPTH = 10;
 const WANTED = /^([^/]*\/){0,2}[^/]*$|\.(avif|gif|jpe?g|png|svg|webp)$/i;
 /** The maximum size of a file of a deck, in bytes. */
 const BYTES_MAX = 1 << 24;
-/** What the names of locks begin and end with, around the name of a file, and whose they are. */
-const LOCKS = [[".~lock.", "#", "LibreOffice"], ["~$", "", "Excel"], [".#", "", "Emacs"]];
+/** The files that a spreadsheet program may have open. */
+const TABLE = /\.(tsv|csv|xlsx|xlsm|ods)$/i;
 
 /** Whether the deck is in this folder itself. @param {FileSystemDirectoryHandle} folder */
 async function isContent(folder) {
@@ -38,6 +38,13 @@ export async function isEmpty(folder) {
 export class FolderStore {
   /** When each file was changed last, by its path. @type {Map<string, number>} */
   seen = new Map();
+  /** When each file was written here last, by its path. @type {Map<string, number>} */
+  written = new Map();
+  /**
+   * How each path is spelled on the disk. A Mac stores `ö` as two characters, and the program uses
+   * one. @type {Map<string, string>}
+   */
+  spellings = new Map();
   /** What the path of each file begins with, but not on the disk. @type {string | undefined} */
   prefix;
 
@@ -52,7 +59,7 @@ export class FolderStore {
     /** @type {Files} */
     const files = {};
     const gone = new Set(this.seen.keys());
-    for await (const [path, handle] of this.walk(this.entry.folder, this.prefix, DEPTH)) {
+    for (const [path, handle] of await this.list(this.prefix)) {
       if (!WANTED.test(path)) continue;
       const file = await handle.getFile();
       gone.delete(path);
@@ -68,6 +75,21 @@ export class FolderStore {
     this.seen.clear();
   }
 
+  /** The files of the deck, by the paths that the program uses. @param {string} prefix */
+  async list(prefix) {
+    /** @type {Map<string, FileSystemFileHandle>} */
+    const handles = new Map();
+    this.spellings.clear();
+    for await (const [spelling, handle] of this.walk(this.entry.folder, prefix, DEPTH)) {
+      const path = spelling.normalize();
+      // If both spellings exist, the command uses the composed one, too.
+      if (handles.has(path) && spelling !== path) continue;
+      handles.set(path, handle);
+      this.spellings.set(path, spelling);
+    }
+    return handles;
+  }
+
   /**
    * All files in a folder that may belong to the deck.
    * @type {(folder: FileSystemDirectoryHandle, path: string, depth: number)
@@ -76,7 +98,7 @@ export class FolderStore {
   async *walk(folder, path, depth) {
     for await (const [name, handle] of folder.entries()) {
       if (/^[.~]/.test(name) && name !== ".checks" || OTHERS.includes(name)) continue;
-      if (handle instanceof FileSystemFileHandle) yield [path + name, handle];
+      if (handle.kind === "file") yield [path + name, handle];
       else if (depth > 1) yield* this.walk(handle, `${path + name}/`, depth - 1);
     }
   }
@@ -85,7 +107,9 @@ export class FolderStore {
   async write(files, removed) {
     const folders = new Map();
     for (const path of [...Object.keys(files), ...removed]) {
-      folders.set(path, await this.folderOf(path));
+      const { folder, name } = await this.folderOf(path);
+      if (TABLE.test(name)) await this.confirmClosed(path, folder, name);
+      folders.set(path, { folder, name });
     }
 
     for (const path in files) {
@@ -95,7 +119,9 @@ export class FolderStore {
       const writer = await handle.createWritable();
       await writer.write(files[path]);
       await writer.close();
-      this.seen.set(path, (await handle.getFile()).lastModified);
+      const { lastModified } = await handle.getFile();
+      this.seen.set(path, lastModified);
+      this.written.set(path, lastModified);
     }
     for (const path of removed) {
       const { folder, name } = folders.get(path);
@@ -107,16 +133,25 @@ export class FolderStore {
   /** The folder of a file, and its name there. @param {string} path */
   async folderOf(path) {
     let folder = this.entry.folder;
-    const names = path.slice((this.prefix ?? "").length).split("/");
+    const spelling = this.spellings.get(path) ?? path;
+    const names = spelling.slice((this.prefix ?? "").length).split("/");
     const name = names.pop() ?? "";
     for (const inner of names) folder = await folder.getDirectoryHandle(inner, { create: true });
-
-    for (const [before, after, program] of LOCKS) {
-      const lock = folder.getFileHandle(before + name + after);
-      if (await lock.then(() => true, () => false)) {
-        throw new Error(`\`${path}\` is open in ${program}; save and close it there first`);
-      }
-    }
     return { folder, name };
+  }
+
+  /**
+   * Asks before replacing a table that another program has written. Browsers hide the lock files
+   * that would show whether it is still open there.
+   * @type {(path: string, folder: FileSystemDirectoryHandle, name: string) => Promise<void>}
+   */
+  async confirmClosed(path, folder, name) {
+    const file = await folder.getFileHandle(name).then((handle) => handle.getFile(), () => {});
+    if (!file || file.lastModified === this.written.get(path)) return;
+
+    const question = `Save this change to ${name}?\n\nThe studio cannot see whether that file is ` +
+      "open in Excel or LibreOffice. If it is, choose Cancel, and close it there first. " +
+      "Otherwise, saving it there will overwrite this change.";
+    if (!confirm(question)) throw new Error(`close ${name} in other programs, and try again`);
   }
 }

@@ -9,6 +9,8 @@ import { update } from "./shelf.js";
 
 /** How often to look whether other programs have changed the files, in milliseconds. */
 const LOOK = 2000;
+/** Requests a lock without waiting for it. */
+const FREE_ONLY = { ifAvailable: true };
 /** Why the program of a closed lesson does not answer. */
 const CLOSED = "This lesson is closed";
 
@@ -16,12 +18,14 @@ const CLOSED = "This lesson is closed";
  * @typedef {object} View what the studio shows besides the pages
  * @property {(title: string) => void} title
  * @property {(words: string) => void} saved
+ * @property {(names: string[]) => void} withheld the lesson's own templates that pages do not use
  * @property {(words: string, does?: string) => void} searches `does` can be done about them
  */
 
 /** What browsers say about files only in technical terms, by the name of the error. */
 const REASONS = new Map([
-  ["QuotaExceededError", "there is no room left. Save a copy, and remove what you no longer need"],
+  ["QuotaExceededError", "there is no room left. Save a copy of each lesson, and remove those " +
+    "that you no longer need"],
   ["NotAllowedError", "the browser may no longer use this folder. Go to all lessons, and open it " +
     "again there"],
   ["NotFoundError", "the folder is no longer there. Save a copy of the lesson"],
@@ -31,6 +35,21 @@ const REASONS = new Map([
 export function reason(error) {
   const { name, message } = /** @type {Error} */ (error);
   return REASONS.get(name) ?? message;
+}
+
+/**
+ * An archive of all files of a lesson that is not open. Writes nothing to the browser's storage.
+ * @param {WebAssembly.Module} module
+ * @param {Store} store
+ */
+export async function saveCopy(module, store) {
+  const program = new Program(module);
+  try {
+    await program.ask({ do: "files", removed: [] }, (await store.read()).files);
+    return (await program.ask({ do: "pack" })).files;
+  } finally {
+    program.stop("");
+  }
 }
 
 export class Lesson {
@@ -78,11 +97,15 @@ export class Lesson {
 
   /** Makes sure that no other tab writes this lesson. */
   lock() {
+    const closed = new Promise((release) => this.release = release);
     return new Promise((resolve, reject) => {
-      navigator.locks.request(this.name, { ifAvailable: true }, (lock) => {
+      navigator.locks.request(`synod-studio ${this.store.entry.id}`, FREE_ONLY, (lock) => {
         if (!lock) return reject(new Error("This lesson is open in another tab. Go on there."));
+        // A page that gets this other lock asks a server for news, and there is none. A presenter
+        // window that has stayed open may have it already.
+        navigator.locks.request(this.name, FREE_ONLY, () => closed);
         resolve(undefined);
-        return new Promise((release) => this.release = release);
+        return closed;
       });
     });
   }
@@ -123,14 +146,17 @@ export class Lesson {
   }
 
   async build() {
-    const { files, news, title, unsearched, searched } = await this.program.ask({ do: "build" });
+    const built = await this.program.ask({ do: "build" });
+    const { files, news, title, unsearched, searched, withheld = [] } = built;
+    this.view.withheld(withheld);
     this.news = JSON.parse(news ?? "");
     this.channel.postMessage(this.news);
 
     const { entry } = this.store;
     if (title && title !== entry.title) {
       entry.title = title;
-      await update(entry);
+      // Without room for the new title, the list shows the old one.
+      await update(entry).catch(() => {});
     }
     this.view.title(entry.title);
 
@@ -153,8 +179,7 @@ export class Lesson {
     }
 
     const { page } = await this.program.ask({ do: "page", path, query });
-    const type = path.endsWith(".js") ? "text/javascript" : "text/html";
-    return { status: page ? 200 : 404, type, text: page ?? "There is no such page." };
+    return { status: page ? 200 : 404, type: "text/html", text: page ?? "There is no such page." };
   }
 
   /** Answers somebody who edits on a page. What changes is saved first. @param {object} question */
@@ -241,9 +266,12 @@ export class Lesson {
     const program = this.newProgram();
     this.making = program;
     try {
-      const { files } = await this.finish(program, makes);
-      if (!Object.keys(files).length) throw new Error("Correct the mistakes in the lesson first.");
-      return files;
+      const { files, mistakes = "" } = await this.finish(program, makes);
+      if (Object.keys(files).length) return files;
+
+      // The pages do not show the mistakes in templates that they do not use.
+      const [first] = mistakes.match(/^error.*(\n *--> .*)?/m) ?? [""];
+      throw new Error(`Correct the mistakes in the lesson first.\n${first}`);
     } finally {
       program.stop("");
       this.making = undefined;
@@ -253,7 +281,6 @@ export class Lesson {
 
   /** All its files in an archive. */
   async saved() {
-    const { files } = await this.program.ask({ do: "copy" });
-    return (await this.program.ask({ do: "pack" }, files)).files;
+    return (await this.program.ask({ do: "pack" })).files;
   }
 }

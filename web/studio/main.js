@@ -7,16 +7,13 @@
 import { find, make } from "../make.js";
 import { stored } from "../stored.js";
 import { FolderStore, hasDeck, isEmpty } from "./folder.js";
-import { Lesson, reason } from "./lesson.js";
+import { Lesson, reason, saveCopy } from "./lesson.js";
+import { fillCache, startService } from "./offline.js";
 import { Program, load, loadLessons } from "./program.js";
 import { BrowserStore, add, entries, remove } from "./shelf.js";
 
 /** Only Chromium has `showDirectoryPicker`. */
 const browser = /** @type {any} */ (globalThis);
-/** The files of this page. The service worker keeps whatever comes from the network. */
-const FILES = ["./", "main.js", "loader.js", "worker.js", "synod.wasm.xz", "lessons.tar.xz"];
-/** The files that only slides load, when somebody changes them. */
-const SCRIPTS = ["edit.js", "code.js"];
 const frame = find("#lesson");
 
 const loading = load();
@@ -24,7 +21,7 @@ const loading = load();
 const loaded = loading.then((module) => new Program(module));
 const lessons = loading.then(loadLessons);
 /** The pages of lessons come through a service worker. */
-const served = loading.then(serve);
+const served = loading.then(startService);
 // Whoever waits for them hears why they are not there.
 for (const promise of [lessons, served]) promise.catch(() => {});
 /** @type {Lesson | undefined} */
@@ -46,30 +43,23 @@ async function busy(does) {
   try {
     await does();
   } catch (error) {
-    // Whoever closes a dialog has changed their mind.
-    if (/** @type {Error} */ (error).name !== "AbortError") say(reason(error));
+    say(error instanceof DOMException ? `That did not work: ${reason(error)}.` : reason(error));
   }
   tasks -= 1;
   document.body.ariaBusy = String(tasks > 0);
 }
 
-/** Starts the service worker, and waits until it is there. */
-async function serve() {
-  if (!navigator.serviceWorker) {
-    throw new Error("This browser shows no lessons here. Private windows and pages without https " +
-      "often cannot; try another window or browser.");
-  }
-  await navigator.serviceWorker.register("service.js");
-  if (navigator.serviceWorker.controller) return;
-  await new Promise((done) =>
-    navigator.serviceWorker.addEventListener("controllerchange", done, { once: true }));
-}
+/** The templates that the notice is about, even if it has been closed. */
+let noticed = "";
 
-/** Keeps all files for times without a network. The next visit gets what is missing. */
-async function keepStudio() {
-  const all = await Promise.all(FILES.map((name) => caches.match(name)));
-  const missing = FILES.filter((_, nth) => !all[nth]);
-  for (const name of [...missing, ...SCRIPTS]) await fetch(name).catch(() => {});
+/** Tells the author which templates the pages do not use. @param {string[]} names */
+function showWithheld(names) {
+  const more = names.length > 3 ? ` and ${names.length - 3} more` : "";
+  const listed = names.slice(0, 3).map((name) => `templates/${name}`).join(", ") + more;
+  if (listed === noticed) return;
+  noticed = listed;
+  find("#withheld code").textContent = listed;
+  find("#withheld").hidden = !listed;
 }
 
 navigator.serviceWorker?.addEventListener("message", async ({ data, ports: [port] }) => {
@@ -98,6 +88,7 @@ async function show(entry, page = "") {
     saved: (words) => {
       find("#saved").textContent = words;
     },
+    withheld: showWithheld,
     searches: (words, does = "") => {
       find("#searches").textContent = words;
       find("#stop").textContent = does;
@@ -109,6 +100,7 @@ async function show(entry, page = "") {
     await lesson.open();
   } catch (error) {
     lesson.close();
+    showWithheld([]);
     throw error;
   }
 
@@ -123,6 +115,7 @@ function close() {
   frame.src = "about:blank";
   open?.close();
   open = undefined;
+  showWithheld([]);
   document.body.className = "";
   document.title = "Synod";
   history.replaceState(null, "", location.pathname);
@@ -131,8 +124,10 @@ function close() {
 
 /** The address of this page leads to the slide that is shown. */
 frame.addEventListener("load", () => {
-  const path = frame.contentWindow?.location.href.split("/deck/")[1];
-  if (open && path) history.replaceState(null, "", `#${path}`);
+  const address = frame.contentDocument?.URL;
+  if (!open || !address?.startsWith(open.address.href)) return;
+  const page = address.slice(open.address.href.length);
+  history.replaceState(null, "", `#${open.store.entry.id}/${page}`);
 });
 
 /**
@@ -156,8 +151,14 @@ async function create(/** @type {{ name: string, title: string } | undefined} */
 }
 
 async function openFolder() {
-  /** @type {FileSystemDirectoryHandle} */
-  const folder = await browser.showDirectoryPicker({ id: "synod", mode: "readwrite" });
+  /** @type {FileSystemDirectoryHandle | undefined} */
+  const folder = await browser.showDirectoryPicker({ id: "synod", mode: "readwrite" })
+    .catch((/** @type {Error} */ error) => {
+      // The author has closed the dialog.
+      if (error.name !== "AbortError") throw error;
+    });
+  if (!folder) return;
+
   const known = await entries();
   for (const entry of known) {
     if (await entry.folder?.isSameEntry(folder)) return show(entry);
@@ -197,7 +198,9 @@ async function copy(page) {
 /** Gives the author files. @param {Files} files */
 function download(files) {
   for (const name in files) {
-    const address = URL.createObjectURL(new Blob([files[name]]));
+    // The address has the origin of the studio, so a browser must never show it as a page.
+    const blob = new Blob([files[name]], { type: "application/octet-stream" });
+    const address = URL.createObjectURL(blob);
     make("a", { href: address, download: name }).click();
     setTimeout(() => URL.revokeObjectURL(address), 60_000);
   }
@@ -216,13 +219,20 @@ async function list() {
     opens.addEventListener("click", () => busy(() => show(entry)));
 
     const removes = make("button", { type: "button", "aria-label": `Remove ${title}` }, "Remove");
-    removes.addEventListener("click", async () => {
+    removes.addEventListener("click", () => busy(async () => {
       const lost = folder ? "Its folder stays as it is." : "This cannot be undone.";
       if (!confirm(`Remove “${title}” from this list? ${lost}`)) return;
       await remove(entry);
-      list();
-    });
-    return make("li", {}, opens, removes);
+      await list();
+    }));
+    if (folder) return make("li", {}, opens, removes);
+
+    // This also works for a lesson that cannot be opened.
+    const label = `Save a copy of ${title}`;
+    const saves = make("button", { type: "button", "aria-label": label }, "Save a copy");
+    saves.addEventListener("click", () => busy(async () =>
+      download(await saveCopy(await loading, new BrowserStore(entry)))));
+    return make("li", {}, opens, saves, removes);
   }));
 }
 
@@ -252,6 +262,10 @@ onClick("stop", async () => {
   open.view.searches("Not everything is checked.", "Check");
 });
 
+find("#withheld button").addEventListener("click", () => {
+  find("#withheld").hidden = true;
+});
+
 const archive = find("#archive");
 archive.addEventListener("change", () => busy(async () => {
   const [file] = archive.files ?? [];
@@ -267,13 +281,16 @@ addEventListener("beforeunload", (event) => {
   if (desk?.querySelector("textarea.field")) event.preventDefault();
 });
 
-busy(async () => {
-  await list();
+/** Opens the lesson that the address of this page names, if any. */
+async function openFromAddress() {
   const [, copied] = location.hash.match(/^#copy=(.*)/) ?? [];
   if (copied) await copy(new URL(copied, location.href));
   const [, id, page] = location.hash.match(/^#([^/=]+)\/(.*)/) ?? [];
   const entry = (await entries()).find((one) => one.id === id);
   if (entry && !entry.folder && !open) await show(entry, page);
-  await listExamples();
+}
+
+busy(async () => {
+  await list().then(openFromAddress).finally(listExamples);
   await served;
-}).then(keepStudio);
+}).then(fillCache);

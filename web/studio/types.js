@@ -11,6 +11,7 @@
  * @property {string | null} [page] a page; null if there is none with this name
  * @property {string} [news] what pages have to know after a build, as JSON
  * @property {string | null} [title] the title of the lesson, if it can be read
+ * @property {string[]} [withheld] the lesson's own scripts and templates, which pages do not use
  * @property {number} [unsearched] how many searches are left after a build
  * @property {string} [searched] is different if other searches are necessary
  * @property {string} [found] the results of all searches
