@@ -342,6 +342,20 @@ fn an_archive_from_a_mac_is_read_as_the_command_reads_it() {
     assert_ne!(build(&mut studio).1["mistakes"], "");
 }
 
+#[test]
+fn a_table_that_excel_has_saved_as_text_gets_a_hint() {
+    let (mut studio, files) = begun();
+    let renamed = [(
+        "content/slides.txt".to_string(),
+        files["content/slides.tsv"].clone(),
+    )];
+    let question = json!({ "do": "files", "removed": ["content/slides.tsv"] });
+    ask(&mut studio, &question, renamed.into());
+    let (_, news) = build(&mut studio);
+    let mistakes = news["mistakes"].as_str().unwrap_or_default();
+    assert!(mistakes.contains("slides.txt"), "{mistakes}");
+}
+
 /// The page loads them later than the program.
 #[test]
 fn a_lesson_starts_from_one_that_has_been_loaded() {

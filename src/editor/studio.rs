@@ -435,7 +435,8 @@ fn is_part(name: &str) -> bool {
         return is_in(&TABLES);
     }
     match name.matches('/').count() {
-        0 => is_in(&["toml"]) || is_in(&TABLES) || is_in(&image::ENDINGS),
+        // Excel saves a table with tabs as `slides.txt`, which gets a hint.
+        0 => is_in(&["toml", "txt"]) || is_in(&TABLES) || is_in(&image::ENDINGS),
         1 => is_in(&["protocol"]) || is_in(&image::ENDINGS),
         depth => depth <= image::DEPTH_MAX && is_in(&image::ENDINGS),
     }
