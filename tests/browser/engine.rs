@@ -11,18 +11,14 @@ use fantoccini::wd::{Capabilities, WebDriverCompatibleCommand};
 use fantoccini::{Client, ClientBuilder, Locator};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
-use std::env;
 use std::fs::{self, File};
-use std::io::{self, Write};
 use std::net::{TcpListener, TcpStream};
 use std::os::unix::process::CommandExt;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::ptr::fn_addr_eq;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::thread;
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
 use tokio::runtime::{Builder, Runtime};
@@ -96,27 +92,9 @@ struct Session {
 /// Cleared browsers that are ready for the next scenario.
 static IDLE: Mutex<Vec<Session>> = Mutex::new(Vec::new());
 
-/// Runs a scenario in a browser. With `SYNOD_SECOND_TRY`, one that fails is run once more: on a
-/// busy machine, a browser sometimes misses a click.
-pub fn run(engine: &'static Engine, scripts: Scripts, scenario: &impl AsyncFn(&mut Browser)) {
-    let play = || play(engine, scripts, scenario);
-
-    if env::var_os("SYNOD_SECOND_TRY").is_some() {
-        if catch_unwind(AssertUnwindSafe(play)).is_ok() {
-            return;
-        }
-
-        // Unlike what a test prints, this is seen even if the test then passes.
-        let thread = thread::current();
-        let name = thread.name().unwrap_or_default();
-        let _ = writeln!(io::stderr(), "{name} has failed and is tried again");
-    }
-    play();
-}
-
 /// Runs a scenario in a browser that has no windows, storage or settings left from earlier
 /// scenarios. Fails if the browser reports an error meanwhile.
-fn play(engine: &'static Engine, scripts: Scripts, scenario: &impl AsyncFn(&mut Browser)) {
+pub fn run(engine: &'static Engine, scripts: Scripts, scenario: &impl AsyncFn(&mut Browser)) {
     let session = idle(engine, scripts);
     let mut session = session.unwrap_or_else(|| Session::start(engine, scripts));
     let browser = &mut session.browser;
