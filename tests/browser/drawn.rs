@@ -167,10 +167,9 @@ pub async fn points(browser: &mut Browser) {
         browser.wait_for(&seen(n)).await;
     }
     browser.press(next).await;
-    browser
-        .wait_for("document.querySelector('h1').textContent.trim() === 'End'")
-        .await;
+    browser.wait_for_slide(2).await;
     browser.press(back).await;
+    browser.wait_for_slide(1).await;
     browser.wait_for(&seen(3)).await;
     browser
         .client

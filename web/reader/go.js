@@ -49,7 +49,7 @@ export function markWay(rel, isOpen) {
  */
 export function visit(page) {
   if (tellTalk({ go: page })) return;
-  if (shouldStay()) return stay(page);
+  if (shouldStay(page)) return stay(page);
   leave();
   location.href = page;
 }

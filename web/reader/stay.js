@@ -18,7 +18,7 @@ import { stored } from "../stored.js";
 import { word } from "../words.js";
 import { isFull, markFull, watchFull } from "./quiet.js";
 import { dropCurtain, liftCurtain, toggleFullscreen } from "./screen.js";
-import { hereName, present } from "./talk.js";
+import { hereName, hereNumber, present } from "./talk.js";
 
 /** The slide above this page; its name is empty while there is none. @type {Shown} */
 let shown = { name: "", run: "", speed: 1, tab: "", view: 0, guess: -1 };
@@ -34,13 +34,19 @@ export const isStaying = () => !!shown.name;
 const NO_FRAMES = "synod-no-frames";
 
 /**
- * Whether the next slide should be shown above this page. In full screen there is no other way.
- * Otherwise, this page must have its window to itself and the style for frames, which a deck's own
- * may lack. And under `synod watch`, only a page of its own can be edited.
+ * Whether a page should be shown above this one.
+ * @param {string} page
  */
-export const shouldStay = () => !!document.fullscreenElement || (
-  parent === window && !!main() && !stored(NO_FRAMES) && !find("script[data-build]") &&
-  !!getComputedStyle(document.documentElement).getPropertyValue("--frames"));
+export function shouldStay(page) {
+  if (document.fullscreenElement) return true;
+
+  const areSlides = hereNumber() >= 0 && !page.startsWith("overview.html");
+  // A deck's own style may lack the rules for frames.
+  const hasStyle = !!getComputedStyle(document.documentElement).getPropertyValue("--frames");
+  // Under `synod watch`, only a page of its own can be edited.
+  const isWatched = !!find("script[data-build]");
+  return areSlides && hasStyle && !isWatched && parent === window && !stored(NO_FRAMES);
+}
 
 /** @param {"pushState" | "replaceState"} how */
 function writeAddress(how) {
