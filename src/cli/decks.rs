@@ -8,11 +8,15 @@ use crate::cli::{
     Failure, complain, disk, files, files_told, make, prepare, previews, publish, read, say,
     show_mistakes,
 };
-use crate::diagnostic::{Diagnostics, counted};
+use crate::deck::{image, photo};
+use crate::diagnostic::{Diagnostics, Source, counted};
 use crate::editor::studio::all_files;
 use crate::page::context::Card;
 use crate::page::series::{SOURCES, STUDIO, Series, copied};
 use crate::site::{self, Extras, Inputs, Site};
+use crate::table::sheet;
+use crate::words;
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Instant;
 
@@ -172,7 +176,9 @@ fn make_all(own: &[Options], inputs: Vec<Inputs>) -> Result<Vec<Site>, Failure> 
 }
 
 fn make_one(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
-    let sources = all_files(&inputs);
+    let mut public = inputs.clone();
+    remove_unused_images(&mut public.content.files);
+    let sources = all_files(&public);
     let (mut site, before) = make(options, inputs)?.ok_or(Failure::Mistakes)?;
     files::keep(&options.content, &before, &site.checks);
 
@@ -183,4 +189,44 @@ fn make_one(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
     }
     previews::add(options, &mut site, true)?;
     Ok(site)
+}
+
+/// Removes the images in nested folders that no text of the deck names. Such folders may hold
+/// anything, such as the solutions of an exam, and `lesson.zip` is public.
+fn remove_unused_images(files: &mut BTreeMap<String, Vec<u8>>) {
+    let is_nested = |path: &str| image::is_image(path) && path.matches('/').count() > 1;
+    if !files.keys().any(|path| is_nested(path)) {
+        return;
+    }
+
+    let mut texts = String::new();
+    for (path, bytes) in files.iter().filter(|(path, _)| !is_nested(path)) {
+        let ignored = &mut Diagnostics::new();
+        let source = if sheet::ENDINGS.iter().any(|ending| path.ends_with(ending)) {
+            sheet::read(path, bytes, words::LANGUAGE, ignored)
+        } else if !image::is_image(path) || path.ends_with(".svg") {
+            Some(Source::read(path, bytes, ignored))
+        } else {
+            None
+        };
+        texts.extend(source.map(|source| photo::composed(&source.text.replace("%20", " "))));
+    }
+
+    let is_named = |path: &str| texts.contains(path.rsplit('/').next().unwrap_or_default());
+    files.retain(|path, _| !is_nested(path) || is_named(path));
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn only_the_nested_images_that_a_deck_uses_are_public() {
+        let files = [
+            ("a/b/exam.png", ""),
+            ("a/b/my figure.png", ""),
+            ("slides.tsv", "![x](a/b/my%20figure.png)"),
+        ];
+        let mut files = files.map(|(path, text)| (path.into(), text.into())).into();
+        super::remove_unused_images(&mut files);
+        assert!(files.keys().eq(["a/b/my figure.png", "slides.tsv"]));
+    }
 }
