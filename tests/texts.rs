@@ -302,6 +302,12 @@ fn what_a_slide_cannot_show_is_a_warning() {
     assert!(site.is_some(), "{messages}");
     assert!(messages.contains("ignores the column `more`"), "{messages}");
 
+    let (_, messages) = build(&with_ledger(&["Read it.<br><br>[1]: Lamport1978"], ""));
+    assert!(messages.contains("defines a link"), "{messages}");
+    let used = "Read [it].<br><br>[It]: https://example.org<br>[//]: # (for me)";
+    let (_, messages) = build(&with_ledger(&[used], ""));
+    assert!(!messages.contains("defines a link"), "{messages}");
+
     let (_, messages) = build(&with_ledger(&["- ![a](ledger.svg \"Below\")"], ""));
     assert!(
         messages.contains("not shown below this image"),

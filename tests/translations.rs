@@ -230,3 +230,29 @@ fn new_rows_of_a_translation_are_written_like_the_others() {
     let after = fs::read(&table).expect("it can be read");
     assert!(after.starts_with(&utf16(&format!("{before}\r\nPaying;\r\n"))));
 }
+
+#[test]
+fn a_translation_that_excel_saved_as_text_is_reported() {
+    let folder = deck();
+    let translations = folder.path().join("content/translations");
+    fs::create_dir(&translations).expect("it can be made");
+    for name in ["de.txt", "readme.txt"] {
+        fs::write(translations.join(name), "text\ttranslation\n").expect("it can be written");
+    }
+
+    let output = synod(folder.path(), &["check"]);
+    let (_, messages) = said(&output);
+    assert!(output.status.success(), "{messages}");
+    assert!(messages.contains("`translations/de.tsv`"), "{messages}");
+    assert!(!messages.contains("readme"), "{messages}");
+}
+
+#[test]
+fn a_story_on_a_cover_is_reported() {
+    let mut deck = inputs(b"title\tsubtitle\tscene\n\t\tpay\n", SCENES);
+    let files = &mut deck.content.files;
+    files.insert("protocols/pay.protocol".into(), PROTOCOL.into());
+    let (site, messages) = build(&deck);
+    assert!(site.is_some(), "{messages}");
+    assert!(messages.contains("ignores the sentences"), "{messages}");
+}

@@ -142,6 +142,11 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
         files.extend(texts.map(|(name, text)| (format!("{folder}{name}"), text)));
     }
 
+    let unread = misnamed(&content.join(TRANSLATIONS)).into_iter();
+    for name in unread.filter(|name| !TABLES.iter().any(|ending| name.ends_with(ending))) {
+        files.entry(format!("{TRANSLATIONS}{name}")).or_default();
+    }
+
     // Without these results, everything is searched again.
     let checks = disk::read(&content.join(CHECKS), LARGE_BYTES_MAX)?.unwrap_or_default();
 

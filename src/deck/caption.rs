@@ -308,6 +308,10 @@ impl<'a> Reader<'a> {
         options.set(Options::ENABLE_SMART_PUNCTUATION, !self.is_lenient());
         let mut parser = Parser::new_ext(&self.markdown.text, options).into_offset_iter();
         let mut events: Vec<Event<'a>> = Vec::new();
+        for line in foreign::unused_links(&self.markdown.text, parser.reference_definitions()) {
+            let message = "this line defines a link that the text does not use, so it is left out";
+            self.warn(line, message, "to show it, remove the colon after `]`");
+        }
 
         while let Some((event, range)) = parser.next() {
             if self.is_lenient() && !self.is_readable(&event, &range) {

@@ -5,7 +5,9 @@
 
 use crate::deck::filler::{LETTER, SPACE};
 use crate::deck::pasted::CodeFence;
+use pulldown_cmark::RefDefs;
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// Markup that does not do what its author expects.
@@ -189,6 +191,29 @@ pub fn in_text(text: &str, range: Range<usize>) -> impl Iterator<Item = Warning>
             Some(shown_as_typed(at..at + mark.len(), meaning, help))
         })
     })
+}
+
+/// The lines such as `[1]: Lamport1978` that no link refers to. Markdown takes them for addresses,
+/// and shows nothing of them.
+pub fn unused_links(text: &str, definitions: &RefDefs<'_>) -> Vec<Range<usize>> {
+    if definitions.iter().next().is_none() {
+        return Vec::new();
+    }
+
+    let mut mentions: BTreeMap<String, usize> = BTreeMap::new();
+    for (label, _) in text.split('[').filter_map(|rest| rest.split_once(']')) {
+        *mentions.entry(label.to_lowercase()).or_default() += 1;
+    }
+
+    let mut lines: Vec<Range<usize>> = definitions
+        .iter()
+        .filter(|(label, _)| mentions.get(&label.to_lowercase()) == Some(&1))
+        // People write comments as `[//]: # (text)`.
+        .filter(|(_, definition)| !matches!(&*definition.dest, "" | "#"))
+        .map(|(_, definition)| definition.span.clone())
+        .collect();
+    lines.sort_by_key(|line| line.start);
+    lines
 }
 
 /// The length of the `==highlight==` with which `rest` begins. A comparison is none.

@@ -555,8 +555,34 @@ pub fn languages(content: &Folder) -> BTreeSet<&str> {
         .filter_map(|name| name.strip_prefix(TRANSLATIONS));
     // A copy may be called `de (1).csv`.
     names
+        .filter(|name| is_table(name))
         .filter_map(|name| name.split(['.', ' ']).next())
         .collect()
+}
+
+fn is_table(name: &str) -> bool {
+    let ending = name.rsplit('.').next().unwrap_or_default();
+    TABLES.contains(&ending.to_lowercase().as_str())
+}
+
+/// Warns about translations in a format that is not read, such as Excel's `de.txt`.
+pub fn unread_translations(content: &Folder, diagnostics: &mut Diagnostics) {
+    for path in content.files.keys().filter(|path| !is_table(path)) {
+        let name = path.strip_prefix(TRANSLATIONS);
+        let language = name.and_then(|name| name.split(['.', ' ']).next());
+        // Unlike a `readme.txt`, a translation begins with a language code.
+        let is_code =
+            |tag: &&str| matches!(tag.split(['-', '_']).next().map(str::len), Some(2 | 3));
+        let Some(language) = language.filter(is_code) else {
+            continue;
+        };
+
+        let table = format!("{TRANSLATIONS}{language}");
+        let help = remedy(path, &table).unwrap_or(format!("rename it to `{table}.tsv`"));
+        let file = Source::new(format!("{}/{path}", content.name), "");
+        let warning = Diagnostic::warning(file.place(0..0), "this translation is not read");
+        diagnostics.push(warning.help(help));
+    }
 }
 
 /// The texts of a deck in another language, if it has them.

@@ -308,6 +308,7 @@ fn cover(first: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
     let has = |part: fn(&Play) -> bool| scene.and_then(|it| it.play.as_ref()).is_some_and(part);
     let parts = [
         ("the column `more`", !first.more.html.is_empty()),
+        ("the sentences of `story`", has(|play| play.story.is_said())),
         ("`guess`", has(|play| !play.answers.is_empty())),
         ("`buttons`", has(|play| !play.buttons.is_empty())),
         (

@@ -156,6 +156,7 @@ pub fn build(
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
     let mut site = build_in(inputs, None, "", on_progress, diagnostics)?;
+    content::unread_translations(&inputs.content, diagnostics);
     let languages = content::languages(&inputs.content);
     if !languages.is_empty() {
         // Nothing is searched twice, and only a deck by itself lies beside the others of a series.
