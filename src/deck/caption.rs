@@ -405,7 +405,7 @@ impl<'a> Reader<'a> {
                 Event::End(_) => depth -= 1,
                 Event::Text(words) => text.push_str(self.literal(&range).unwrap_or(&words)),
                 Event::Code(words) | Event::InlineMath(words) | Event::DisplayMath(words) => {
-                    text.push_str(&words)
+                    text.push_str(&words);
                 }
                 Event::SoftBreak | Event::HardBreak => text.push(' '),
                 _ => {}
