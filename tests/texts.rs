@@ -316,6 +316,17 @@ fn what_a_slide_cannot_show_is_a_warning() {
 }
 
 #[test]
+fn a_drawing_with_crlf_gives_the_same_page() {
+    let [unix, windows] = ["\n", "\r\n"].map(|ending| {
+        let mut deck = with_ledger(&["![a](ledger.svg)"], "");
+        let files = &mut deck.content.files;
+        files.insert("ledger.svg".into(), format!("{LEDGER}{ending}").into());
+        page(&built(&deck), "index.html")
+    });
+    assert!(unix == windows);
+}
+
+#[test]
 fn no_number_of_warnings_drops_a_slide() {
     let pauses = "\\pause ".repeat(500);
     let site = built(&with_ledger(&[pauses.as_str(); 22], ""));

@@ -56,6 +56,8 @@ fn packed<'a>(
     files: impl Iterator<Item = (String, Cow<'a, [u8]>)>,
 ) -> ZipResult<Vec<u8>> {
     let options = SimpleFileOptions::default()
+        // By default, each entry names the system that wrote it, so the bytes would differ.
+        .system(zip::System::Unix)
         .compression_method(CompressionMethod::Deflated)
         .last_modified_time(DateTime::default())
         .unix_permissions(0o644);
@@ -176,6 +178,9 @@ mod tests {
             bytes,
             zip("a-deck", "A deck", each(&files)).expect("it is small")
         );
+        // In the central directory, the sixth byte of an entry is its system, and 3 is Unix.
+        let entry = bytes.windows(6).find(|it| it.starts_with(b"PK\x01\x02"));
+        assert_eq!(entry.map(|entry| entry[5]), Some(3));
         let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).expect("it is an archive");
         let mut text = String::new();
         for (name, bytes) in &files {

@@ -49,7 +49,8 @@ pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option
     }
 
     let mut drawing = Drawing {
-        text: text.to_string(),
+        // Git gives a drawing CRLF on Windows. XML ignores that, and so must the page.
+        text: text.replace("\r\n", "\n"),
         size: size(&attributes),
         missing: vec![],
     };
