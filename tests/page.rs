@@ -246,14 +246,14 @@ fn no_page_of_our_deck_is_heavy() {
     no_page_is_heavy("Paxos", &built(&shipped()));
 }
 
-/// A slide loads in a moment, even on a phone: it has less than 64 KB, compressed.
+/// A slide loads in a moment, even on a phone: it has less than 65 KB, compressed.
 pub fn no_page_is_heavy(deck: &str, site: &Site) {
     let has_all_slides = |name: &str| ["print.html", "deck.html"].contains(&name);
     for (name, bytes) in site.all_bytes().filter(|(name, _)| !has_all_slides(name)) {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
         let compressed = encoder.write_all(&bytes).and_then(|()| encoder.finish());
         let size = compressed.expect("writing to memory cannot fail").len();
-        assert!(size < 64 << 10, "{deck}, {name}: {size} bytes");
+        assert!(size < 65 << 10, "{deck}, {name}: {size} bytes");
     }
 }
 

@@ -49,7 +49,7 @@
     const first = beats.findIndex((beat, nth) => beat.picture !== original[nth].picture);
     if (first >= 0) differing += 1;
     beats.forEach(({ isAuthors }, nth) => {
-      if (first >= 0 && nth >= first && isAuthors) wrong.push(`${name}: ${sentences[nth]}`);
+      if (first >= 0 && isAuthors) wrong.push(`${name}: ${sentences[nth]}`);
     });
 
     if (controls[0].type === "radio" && beats.length) wrong.push(`${name}: the story is told`);

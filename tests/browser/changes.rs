@@ -60,7 +60,7 @@ story = [
 ]
 "#;
 
-/// Sentences stay until the run differs, whether a line is removed or added.
+/// The author's sentences give way, whether a line is removed or added.
 pub async fn with_weak_conditions(browser: &mut Browser) {
     let slides = format!("{HEADER}0\tA bank\tPay.\t1\t0\t1\t1\n");
     let folder = built_with("weak", &slides, SCENE, &[("bank", BANK)], &[]);
@@ -73,7 +73,8 @@ pub async fn with_weak_conditions(browser: &mut Browser) {
         "From here on, the run differs from the story. Bank 1: balance 20."
     );
     browser.click("nav a[rel=prev]").await;
-    assert_eq!(browser.text("[role=status]").await, "The client pays.");
+    let text = browser.text("[role=status]").await;
+    assert_eq!(text, "In the original story: “The client pays.”");
 }
 
 async fn try_changes(browser: &Browser, folder: &Path, page: &str) -> Value {

@@ -2,7 +2,7 @@
 import "./words.mjs";
 import assert from "node:assert/strict";
 import test from "node:test";
-import { firstChangedBeat } from "../../web/player/simulation/divergence.js";
+import { firstChangedBeat, isDoubtful } from "../../web/player/simulation/divergence.js";
 import { strike } from "../../web/player/simulation/scene.js";
 import { play } from "../../web/player/simulation/timeline.js";
 import { telling } from "../../web/player/simulation/told.js";
@@ -43,4 +43,16 @@ test("a changed protocol is not said to go on for ever", () => {
   assert.equal(verdict(), "✕ Nobody ever answers.");
   strike(one, ["count"]);
   assert.equal(verdict(), undefined);
+});
+
+test("a rule that does something else but says the same is doubted", () => {
+  const one = withStory(told);
+  const doubted = (...without) => {
+    strike(one, without);
+    const { events } = play(one, 0, telling(one));
+    return events.filter((event) => isDoubtful(one, event)).map(({ said }) => said);
+  };
+  assert.deepEqual(doubted("count"), ["server 1 hears 1 from client 1."]);
+  assert.deepEqual(doubted("durable"), []);
+  assert.deepEqual(doubted("count", "sentence"), []);
 });

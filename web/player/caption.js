@@ -1,11 +1,11 @@
 /**
  * Turns a moment of a run into the text below the picture.
  *
- * @import { Actor, Happening, Moment, Run, Scene } from "./types.js"
+ * @import { Actor, Happening, Moment, Run, Scene, Story } from "./types.js"
  */
 import { counted, fill, word } from "../words.js";
 import { find, make } from "../make.js";
-import { firstChangedBeat } from "./simulation/divergence.js";
+import { firstChangedBeat, isDoubtful } from "./simulation/divergence.js";
 import { doable } from "./simulation/offers.js";
 import { MESSAGES_MAX } from "./draw/messages.js";
 import { sentenceOf, storyOf, unticked } from "./simulation/story.js";
@@ -46,7 +46,10 @@ export function wordsOf(scene, run, moment, knower) {
   if (here && (run.moves || run.isOver())) return here;
   if (here) return [new Text(`${here} `), make("small", {}, word("stops_here"))];
 
-  if (sentence) return sentence;
+  if (sentence) {
+    const story = /** @type {Story} */ (run.told());
+    return withDoubt(scene, sentence, eventsOf(story, run.played, run.beat()));
+  }
   const event = eventOf(scene, run, knower);
   const together = moment.past.filter(({ at, me }) => at === event?.at && me === event.me);
   const last = storyOf(scene, together).at(-1)?.words || "";
@@ -60,6 +63,8 @@ export function wordsOf(scene, run, moment, knower) {
 
   const able = scene.actors.filter((me) => /act|do/.test(doable(scene, moment, me)[0]));
   if (!words) return invitation(scene, run, able);
+  const doubted = withDoubt(scene, words, together);
+  if (doubted !== words) return doubted;
   if (run.isOver() && !end && !able.length && !run.told() && scene.drive !== "network") {
     return [new Text(`${words} `), make("small", {}, word("at_rest"))];
   }
@@ -67,6 +72,18 @@ export function wordsOf(scene, run, moment, knower) {
   const { size } = moment.flying;
   if (size <= MESSAGES_MAX) return words;
   return `${words} ${counted(word("under_way"), size, { max: MESSAGES_MAX })}`;
+}
+
+/**
+ * A text about some events, with a warning if a changed line may have made it false.
+ * @type {(scene: Scene, words: string, events: Happening[]) => string | Node[]}
+ */
+function withDoubt(scene, words, events) {
+  // The sentences of rules are written for the complete protocol.
+  const isAltered = changedLines(scene, scene.without).flat().length > 0 &&
+    `${scene.without}` !== `${scene.lacks}`;
+  if (!isAltered || !events.some((event) => isDoubtful(scene, event))) return words;
+  return [new Text(`${words} `), make("small", {}, word("may_be_wrong"))];
 }
 
 /**
@@ -110,7 +127,11 @@ export function sentenceOfBeat(scene, run, beat = run.beat()) {
 
   // Nothing shows whether a sentence without events is still true.
   if (!isWhole && !eventsOf(story, run.played, beat).length) return "";
-  if (item && beat < changed) return [...item.cloneNode(true).childNodes];
+  if (item && changed === Infinity) return [...item.cloneNode(true).childNodes];
+  // The run is still the same, but the sentence may predict what no longer follows.
+  if (beat < changed && item) {
+    return fill(word("in_the_original"), { sentence: `${item.textContent}`.trim() });
+  }
 
   // If the author's sentence no longer applies, the last one from the run takes its place.
   return saidIn(scene, story, run.played, beat, !!item);

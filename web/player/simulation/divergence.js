@@ -1,22 +1,30 @@
 /**
- * Finds the beat at which a story stops being the run that its author wrote it for, after a reader
- * has changed lines of the protocol.
+ * Finds where a run stops being the one that its sentences were written for, after a reader has
+ * changed lines of the protocol.
  *
  * The conditions of a sentence cannot tell: "Both balances are 60" may only wait for a message. So
  * we play the story with both protocols, and compare everything that happens.
  *
- * @import { Envelope, Held, Scene, Story } from "../types.js"
+ * @import { Envelope, Happening, Held, Rule, Scene, Story } from "../types.js"
  */
-import { raw } from "./evaluate.js";
+import { attempt, effect, raw, value } from "./evaluate.js";
 import { prepare } from "./scene.js";
 import { play } from "./timeline.js";
 import { endOf, eventsOf, telling } from "./told.js";
 
 /**
- * The results so far. Each change of the protocol gives a scene a new list of stories.
- * @type {WeakMap<Scene["stories"], number>}
+ * For each change of the protocol, the original scene and the first changed beat. A change gives a
+ * scene a new list of stories, so that is the key.
+ * @type {WeakMap<Scene["stories"], { original: Scene, beat?: number }>}
  */
 const cache = new WeakMap();
+
+/** @param {Scene} scene */
+function cached(scene) {
+  const entry = cache.get(scene.stories) || { original: prepare(scene.wire) };
+  cache.set(scene.stories, entry);
+  return entry;
+}
 
 /** @type {(envelope: Envelope) => unknown[]} */
 const messageKey = ({ from, to, name, carries }) => [from.id, to.id, name, carries.map(raw)];
@@ -48,11 +56,34 @@ function beatKeys(scene, story) {
  * @type {(scene: Scene, story: Story) => number}
  */
 export function firstChangedBeat(scene, story) {
-  let beat = cache.get(scene.stories);
-  if (!beat) {
-    const original = beatKeys(prepare(scene.wire), story);
-    beat = beatKeys(scene, story).findIndex((key, nth) => key !== original[nth]) + 1 || Infinity;
-    cache.set(scene.stories, beat);
+  const entry = cached(scene);
+  if (!entry.beat) {
+    const keys = beatKeys(entry.original, story);
+    entry.beat = beatKeys(scene, story).findIndex((key, nth) => key !== keys[nth]) + 1 || Infinity;
   }
-  return beat;
+  return entry.beat;
+}
+
+/**
+ * Whether a rule's own sentence about an event may be false: the original rule would have done
+ * something else or nothing at all, and yet the sentence is the same.
+ * @type {(scene: Scene, event: Happening) => boolean}
+ */
+export function isDoubtful(scene, { me, rule = -1, locals = [], before: world, said }) {
+  if (!said || rule < 0) return false;
+  const frame = { scene, world, me, registers: world.actors[me.id].registers, locals };
+
+  /** @param {Rule} one */
+  const outcome = (one) => {
+    const { registers, sends, said: words } = effect(one, frame);
+    const runs = one.guards.every(({ condition }) => value(condition, frame));
+    const sent = sends.map(([to, name, carries]) => [to.id, name, carries.map(raw)]);
+    return [words, JSON.stringify([runs, registers.map(raw), sent])];
+  };
+
+  return attempt(() => {
+    const rules = [me.rules, cached(scene).original.roles[me.role].rules];
+    const [[words, does], [wouldSay, wouldDo]] = rules.map((all) => outcome(all[rule]));
+    return !!words && words === wouldSay && does !== wouldDo;
+  }, () => true);
 }
