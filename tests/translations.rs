@@ -256,3 +256,31 @@ fn a_story_on_a_cover_is_reported() {
     assert!(site.is_some(), "{messages}");
     assert!(messages.contains("ignores the sentences"), "{messages}");
 }
+
+#[test]
+fn the_player_gets_the_translations_of_what_registers_hold() {
+    let page = with_translation(SLIDES, "busy\tfleißig\n").0;
+    assert!(page.contains("\"busy\":\"fleißig\""));
+}
+
+#[test]
+fn the_translation_of_a_hidden_slide_is_still_needed() {
+    let slides = "title\tsubtitle\tscene\thidden\nOne\t\tpay\t\nTwo\tLater.\t\t1\n";
+    let messages = with_translation(slides, "Two\tZwei\nLater.\tSpäter.\nGone\tWeg\n").1;
+    assert_eq!(messages.matches("no longer has").count(), 1, "{messages}");
+}
+
+/// The first German page of a deck with these rows in its translation, and the advice about it.
+fn with_translation(slides: &str, rows: &str) -> (String, String) {
+    let mut deck = inputs(slides.as_bytes(), SCENES);
+    deck.extras.advice = true;
+    let files = &mut deck.content.files;
+    let protocol = PROTOCOL.replace("= no", "= idle").replace("yes", "busy");
+    files.insert("protocols/pay.protocol".into(), protocol.into());
+    let table = format!("text\ttranslation\n{rows}");
+    files.insert("translations/de.tsv".into(), table.into());
+
+    let (site, messages) = build(&deck);
+    let site = site.unwrap_or_else(|| panic!("{messages}"));
+    (site.translations["de"].files["index.html"].text(), messages)
+}

@@ -224,6 +224,19 @@ pub fn read(
         has_failed |= any_mistake(&diagnostics[known..]);
     }
 
+    // Hidden slides need no translation now, but nobody should be told to remove the one they have.
+    if let Some(translation) = captions.translation {
+        for NumberedRow { row, .. } in &order.hidden {
+            let columns = ["title", "headline", "question", "subtitle", "more", "notes"];
+            for cell in columns
+                .into_iter()
+                .filter_map(|name| cell(&table, row, name))
+            {
+                translation.name(cell.text);
+            }
+        }
+    }
+
     // Nobody misses a picture that only a hidden slide shows.
     let hidden = order
         .hidden

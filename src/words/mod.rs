@@ -26,8 +26,8 @@ const RIGHT_TO_LEFT: [&str; 12] = [
 const LEFT_TO_RIGHT: &str = "\u{2066}";
 const ANY_DIRECTION: &str = "\u{2068}";
 const END: &str = "\u{2069}";
-/// The name of the texts for what registers hold.
-const VALUES: &str = "values";
+/// The name of the texts for what registers hold. No file of words may have a text of this name.
+const VALUES: &str = "register_values";
 /// The names of plural forms.
 const FORMS: [&str; 6] = ["zero", "one", "two", "few", "many", "other"];
 
@@ -156,7 +156,7 @@ impl Words {
     }
 
     /// Adds what registers hold, each with its translation, if the deck is in another language than
-    /// its protocols. Scripts find them as `words.values`.
+    /// its protocols. Scripts find them as `words.register_values`.
     pub fn add_values<'a>(&mut self, values: impl Iterator<Item = (&'a String, &'a String)>) {
         for (value, translated) in values {
             let all = self

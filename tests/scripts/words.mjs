@@ -14,4 +14,4 @@ for (const line of readFileSync(file, "utf8").split("\n")) {
   if (key) (forms ?? words)[key] = JSON.parse(text);
 }
 // The build adds how the words that registers hold are translated.
-globalThis.words = { ...words, values: {} };
+globalThis.words = { ...words, register_values: {} };

@@ -18,7 +18,7 @@ test("every text that a script uses is in words/en.toml", () => {
   const asked = [...textOf("web").matchAll(/\bword\("(\w+)"\)/g)].map(([, name]) => name);
   assert.ok(asked.length > 50);
   // The build adds what registers hold, in the language of the deck.
-  const known = ["values", ...Object.keys(globalThis.words)];
+  const known = ["register_values", ...Object.keys(globalThis.words)];
   assert.deepEqual(asked.filter((name) => !known.includes(name)), []);
 });
 

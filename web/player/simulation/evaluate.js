@@ -322,7 +322,7 @@ export function value(expr, frame) {
 export const valueOrMissing = (expr, frame) => attempt(() => value(expr, frame), () => MISSING);
 
 /** A value as text for readers. @type {(value: any) => string} */
-export const show = (value) => textOf(value, word("values"));
+export const show = (value) => textOf(value, word("register_values"));
 
 /** The same in the language of the protocol. @type {(value: any) => string} */
 export const untranslated = (value) => textOf(value);
