@@ -166,6 +166,18 @@ pub async fn records(browser: &mut Browser) {
         scenes.contains("{ say = \"The client asks.\", do = \"client 1"),
         "{scenes}"
     );
+
+    // Now there is a story to lose, and the author declines to replace it.
+    browser
+        .wait_for(&format!("!!{DESK}?.querySelector('.records li')"))
+        .await;
+    let decline = "(window.asked = 0, window.confirm = () => !++window.asked, true)";
+    browser.ask(decline).await;
+    browser.ask(&press("Record")).await;
+    browser.ask(&press("Keep this run")).await;
+    browser.wait_for("window.asked === 2").await;
+    let after = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
+    assert_eq!(after, scenes);
     leave(browser).await;
 }
 

@@ -190,6 +190,9 @@ pub async fn records(browser: &mut Browser) {
     browser.ask(&on_slide(&edit::press("Story"))).await;
     let records = format!("!!{}.querySelector('.records')", edit::DESK);
     browser.wait_for(&on_slide(&records)).await;
+    // The slide has a story already, which the author agrees to replace.
+    let agree = "(document.defaultView.confirm = () => true, true)";
+    browser.ask(&on_slide(agree)).await;
     browser.ask(&on_slide(&edit::press("Record"))).await;
     browser
         .wait_for(&on_slide("document.body.hasAttribute('data-records')"))

@@ -62,13 +62,15 @@ export async function openStory({ page }, desk, correct) {
       button("+", add, "New sentence after this one"));
   });
 
+  const mayReplace = () => !story.length ||
+    confirm("This slide already has a story. Replace all of its sentences with the new one?");
   const record = button("● Record a story", () => {
-    location.href = location.pathname + RECORDS;
+    if (mayReplace()) location.href = location.pathname + RECORDS;
   });
   record.className = "main";
-  const keep = button("Keep this run", async () =>
-    desk.take(await desk.ask({ do: "tell", page, run: location.hash })),
-  "Turn what you have played into the story");
+  const keep = button("Keep this run", async () => {
+    if (mayReplace()) desk.take(await desk.ask({ do: "tell", page, run: location.hash }));
+  }, "Turn what you have played into the story");
   const about = { class: "list records", role: "region", "aria-label": "Story" };
   const panel = make("div", about, make("ol", {}, ...rows), record, keep);
   desk.root.append(panel);

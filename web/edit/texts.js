@@ -46,7 +46,8 @@ export class TextEditor {
     this.live = live;
     const buttons = [button("All texts", () => this.toggleList())];
     // On a page in another language, the story is that of the deck.
-    if (document.querySelector("#scene") && !live.page.includes("/")) {
+    this.hasScene = !!document.querySelector("#scene") && !live.page.includes("/");
+    if (this.hasScene) {
       buttons.unshift(button("Story", () => this.toggleStory()),
         button("Meaning", () => this.togglePointer()),
         button("Picture", () => this.togglePicture()));
@@ -77,8 +78,8 @@ export class TextEditor {
   async begin() {
     this.take(await this.desk.ask({ do: "texts", page: this.live.page }));
     if (stored(LISTS)) this.toggleList();
-    if (stored(STORY) && document.querySelector("#scene")) this.toggleStory();
-    if (stored(PICTURE) && document.querySelector("#scene")) this.togglePicture();
+    if (stored(STORY) && this.hasScene) this.toggleStory();
+    if (stored(PICTURE) && this.hasScene) this.togglePicture();
 
     const file = this.texts.map(({ spot }) => `${spot.file}`).find((it) => /^protocols/.test(it));
     const listing = /** @type {HTMLElement | null} */ (document.querySelector("#code .listing"));
