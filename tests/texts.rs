@@ -302,6 +302,10 @@ fn what_a_slide_cannot_show_is_a_warning() {
     assert!(site.is_some(), "{messages}");
     assert!(messages.contains("ignores the column `more`"), "{messages}");
 
+    let (_, messages) = build(&with_ledger(&["+ simple<br>- slow", ".center[Hi]"], ""));
+    assert!(messages.contains("look the same"), "{messages}");
+    assert!(messages.contains("read this as a style"), "{messages}");
+
     let (_, messages) = build(&with_ledger(&["Read it.<br><br>[1]: Lamport1978"], ""));
     assert!(messages.contains("defines a link"), "{messages}");
     let used = "Read [it].<br><br>[It]: https://example.org<br>[//]: # (for me)";

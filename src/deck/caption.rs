@@ -659,9 +659,22 @@ impl<'a> Reader<'a> {
                 self.left_over(range);
             }
             Event::End(TagEnd::Paragraph) => self.finish(),
+            Event::Start(Tag::List(None)) => self.check_markers(range.start),
             Event::End(TagEnd::TableCell) => self.cell_end = range.end,
             Event::End(TagEnd::TableRow) => self.check_row_end(range.end),
             _ => {}
+        }
+    }
+
+    /// Warns about pros and cons: a list with `-` right after one with `+`, or the other way round.
+    fn check_markers(&mut self, start: usize) {
+        let (before, list) = self.markdown.text.split_at(start);
+        let above = before.trim_end().rsplit('\n').next().unwrap_or_default();
+        let pair = (above.get(..2), list.get(..2));
+        if matches!(pair, (Some("+ "), Some("- ")) | (Some("- "), Some("+ "))) {
+            let message = "points with `+` and with `-` look the same on the slide";
+            let help = "to show the sign, put a backslash before it: `\\+` and `\\-`";
+            self.warn(start..start + 1, message, help);
         }
     }
 

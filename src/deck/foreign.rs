@@ -134,6 +134,10 @@ pub fn at_line_start(text: &str, start: usize) -> Option<Warning> {
             "a box",
             "begin the quotation with a bold word: `> **Note**`",
         ),
+        _ if is_class(line) => (
+            "a style",
+            "remove the class and its brackets; write bold words as `**word**`",
+        ),
         _ if is_corrected_rule(line) => (
             "part of a table",
             "autocorrection has replaced its hyphens; write `|---|---|`",
@@ -141,6 +145,13 @@ pub fn at_line_start(text: &str, start: usize) -> Option<Warning> {
         _ => return None,
     };
     Some(shown_as_typed(start..start + line.len(), meaning, help))
+}
+
+/// Whether a line begins with a class of remark, such as `.center[`.
+fn is_class(line: &str) -> bool {
+    let is_part = |sign: char| sign.is_ascii_alphanumeric() || ".-".contains(sign);
+    let name = line.strip_prefix('.').and_then(|rest| rest.split_once('['));
+    name.is_some_and(|(name, _)| name.starts_with(char::is_alphabetic) && name.chars().all(is_part))
 }
 
 /// Whether a line is the second one of a table, in which `--` has become a dash.
