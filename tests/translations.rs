@@ -259,7 +259,7 @@ fn a_story_on_a_cover_is_reported() {
 
 #[test]
 fn the_player_gets_the_translations_of_what_registers_hold() {
-    let page = with_translation(SLIDES, "busy\tfleißig\n").0;
+    let page = with_translation("title\tsubtitle\tscene\nOne\t\tpay\n", "busy\tfleißig\n").0;
     assert!(page.contains("\"busy\":\"fleißig\""));
 }
 
