@@ -9,13 +9,14 @@ use crate::cli::{
     show_mistakes,
 };
 use crate::deck::{image, photo};
-use crate::diagnostic::{Diagnostics, Source, counted};
+use crate::diagnostic::{Diagnostic, Diagnostics, Source, counted};
 use crate::editor::studio::all_files;
 use crate::page::context::Card;
 use crate::page::series::{SOURCES, STUDIO, Series, copied};
-use crate::site::{self, Extras, Inputs, Site};
+use crate::site::{self, Extras, Folder, Inputs, Site};
 use crate::table::sheet;
 use crate::words;
+use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Instant;
@@ -56,7 +57,11 @@ pub fn site(
         notes,
         ..Extras::default()
     };
-    let sites = make_all(&own, read_all(&own, decks, extras, studio.is_some())?)?;
+    let inputs = read_all(&own, decks, extras, studio.is_some())?;
+    for inputs in inputs.iter().filter(|_| studio.is_some()) {
+        show_mistakes(options, &warn_about_scripts(&inputs.templates));
+    }
+    let sites = make_all(&own, inputs)?;
 
     let cards: Vec<(String, Card)> = decks
         .iter()
@@ -83,6 +88,11 @@ pub fn site(
         let changes = publish(own, ready)?;
         text.push_str(&files_told(own, &changes));
         text.push_str(&format!("{}: {}\n", deck.name, told(site, &changes)));
+        if site.card.change {
+            text.push_str(&format!(
+                "  {SOURCES} is public, with your notes and hidden slides\n"
+            ));
+        }
     }
     if let Some(files) = studio {
         let place = options.out.join(STUDIO);
@@ -177,13 +187,12 @@ fn make_all(own: &[Options], inputs: Vec<Inputs>) -> Result<Vec<Site>, Failure> 
 
 fn make_one(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
     let mut public = inputs.clone();
-    remove_unused_images(&mut public.content.files);
-    let sources = all_files(&public);
     let (mut site, before) = make(options, inputs)?.ok_or(Failure::Mistakes)?;
     files::keep(&options.content, &before, &site.checks);
 
     if site.card.change {
-        let archive = archive::pack(&archive::folder(&site.title), &sources)
+        remove_unused(&mut public.content.files);
+        let archive = archive::pack(&archive::folder(&site.title), &all_files(&public))
             .map_err(|error| Failure::Machine(error.to_string()))?;
         site.files.insert(SOURCES.to_string(), archive.into());
     }
@@ -191,16 +200,11 @@ fn make_one(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
     Ok(site)
 }
 
-/// Removes the images in nested folders that no text of the deck names. Such folders may hold
-/// anything, such as the solutions of an exam, and `lesson.zip` is public.
-fn remove_unused_images(files: &mut BTreeMap<String, Vec<u8>>) {
-    let is_nested = |path: &str| image::is_image(path) && path.matches('/').count() > 1;
-    if !files.keys().any(|path| is_nested(path)) {
-        return;
-    }
-
+/// Removes what a deck does not need, because `lesson.zip` is public: the images that no text
+/// names, such as the solutions of an exam, and the empty stand-ins for files that were not read.
+fn remove_unused(files: &mut BTreeMap<String, Vec<u8>>) {
     let mut texts = String::new();
-    for (path, bytes) in files.iter().filter(|(path, _)| !is_nested(path)) {
+    for (path, bytes) in files.iter() {
         let ignored = &mut Diagnostics::new();
         let source = if sheet::ENDINGS.iter().any(|ending| path.ends_with(ending)) {
             sheet::read(path, bytes, words::LANGUAGE, ignored)
@@ -209,24 +213,64 @@ fn remove_unused_images(files: &mut BTreeMap<String, Vec<u8>>) {
         } else {
             None
         };
-        texts.extend(source.map(|source| photo::composed(&source.text.replace("%20", " "))));
+        // Markdown and SVG may write a name as `my%20figure.png`.
+        let decoded = source.map(|it| percent_decode_str(&it.text).decode_utf8_lossy().to_string());
+        texts.extend(decoded.map(|text| photo::composed(&text)));
     }
 
-    let is_named = |path: &str| texts.contains(path.rsplit('/').next().unwrap_or_default());
-    files.retain(|path, _| !is_nested(path) || is_named(path));
+    let is_named = |path: &str| {
+        let name = path.rsplit('/').next().unwrap_or_default();
+        texts.contains(&*percent_decode_str(name).decode_utf8_lossy())
+    };
+    files.retain(|path, bytes| !bytes.is_empty() && (!image::is_image(path) || is_named(path)));
+}
+
+/// Warns about the templates that run scripts on the same website as the studio.
+fn warn_about_scripts(templates: &Folder) -> Diagnostics {
+    let paths = templates.files.keys();
+    let first = paths
+        .filter(|path| path.ends_with(".js") || path.ends_with(".html"))
+        .take(1);
+    let warn = |path| {
+        let file = Source::new(format!("{}/{path}", templates.name), "");
+        let message = "published beside the studio, a deck's own templates and scripts can read \
+                       all lessons that a reader has stored there";
+        let help = "read them first if somebody else wrote them, or publish the studio elsewhere";
+        Diagnostic::warning(file.place(0..0), message).help(help)
+    };
+    first.map(warn).collect()
 }
 
 #[cfg(test)]
 mod tests {
+    use crate::site::Folder;
+
     #[test]
-    fn only_the_nested_images_that_a_deck_uses_are_public() {
+    fn only_the_files_that_a_deck_uses_are_public() {
         let files = [
-            ("a/b/exam.png", ""),
-            ("a/b/my figure.png", ""),
+            ("a/b/exam.png", "x"),
+            ("a/b/my figure.png", "x"),
+            ("exam.png", "x"),
             ("slides.tsv", "![x](a/b/my%20figure.png)"),
+            ("todo.txt", ""),
         ];
         let mut files = files.map(|(path, text)| (path.into(), text.into())).into();
-        super::remove_unused_images(&mut files);
+        super::remove_unused(&mut files);
         assert!(files.keys().eq(["a/b/my figure.png", "slides.tsv"]));
+    }
+
+    #[test]
+    fn scripts_beside_the_studio_are_reported_but_themes_are_not() {
+        for (path, expected) in [
+            ("bundles/first.js", 1),
+            ("page.html", 1),
+            ("theme/a.css", 0),
+        ] {
+            let templates = Folder {
+                name: "templates".into(),
+                files: [(path.into(), Vec::new())].into(),
+            };
+            assert_eq!(super::warn_about_scripts(&templates).len(), expected);
+        }
     }
 }
