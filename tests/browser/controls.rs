@@ -247,3 +247,18 @@ pub async fn steps(browser: &mut Browser) {
         browser.wait_for_slide(state + 1).await;
     }
 }
+
+/// An actor that was down when the slide opened looks like the others once it is back.
+pub async fn restarts(browser: &mut Browser) {
+    let raft = crate::deck::lesson("raft", false);
+    browser
+        .open(&crate::deck::address(&raft, "11.html#beat=99"))
+        .await;
+    let dashes = |name| {
+        let panel = format!("{}.querySelector('.panel')", figure(name));
+        format!("getComputedStyle({panel}).strokeDasharray")
+    };
+    let (down, back) = (dashes("server 1"), dashes("server 3"));
+    browser.wait_for(&format!("{down} !== 'none'")).await;
+    assert_eq!(browser.ask(&back).await, json!("none"));
+}

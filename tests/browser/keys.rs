@@ -42,6 +42,7 @@ pub async fn all(browser: &mut Browser) {
     let keys = [
         "→ ↓ PageDown Space N",
         "← ↑ PageUp Shift+Space",
+        ">",
         "Home",
         "End",
         "G",
@@ -53,7 +54,6 @@ pub async fn all(browser: &mut Browser) {
         "B .",
         "W",
         "P D",
-        ">",
         "E",
         "L",
         "C",

@@ -69,7 +69,6 @@ export function startCommands(scene, run) {
     -1,
     0,
     ["play", "P D", word("key_play")],
-    ["skip", ">", word("key_skip")],
     ["steps", "E", word("story")],
     ["lanes", "L", word("same_as_diagram")],
     ["code", "C", word("protocol")],

@@ -221,7 +221,8 @@ function sayerOf(scene, run) {
 
   return (moment, begun, inVain, knower) => {
     if (run.isWhole()) warning.remove();
-    else find("[role=status]").after(warning);
+    // The line above the headline has room to spare, and the picture has none.
+    else (find("header > p") || find("[role=status]")).after(warning);
 
     find("[role=status]").dataset.end = run.verdict()?.words[0] || "";
     if (inVain.length) return tell(inVain);

@@ -19,6 +19,7 @@ export const [ON, BACK] = isRightToLeft ? ["ArrowLeft", "ArrowRight"] : ["ArrowR
 export const KEYS = [
   ["next", `${ON} ArrowDown PageDown Space N`, word("key_next")],
   ["prev", `${BACK} ArrowUp PageUp Shift+Space`, word("key_prev")],
+  ["skip", ">", word("key_skip")],
   ["first", "Home", word("key_first")],
   ["last", "End", word("key_last")],
   ["goto", "G", word("key_goto")],
