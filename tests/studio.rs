@@ -125,6 +125,28 @@ fn a_saved_copy_can_be_opened_again_however_it_was_packed() {
     assert!(answer["cannot"].is_string(), "{answer}");
 }
 
+#[test]
+fn the_files_that_are_left_out_of_an_archive_are_named() {
+    let (mut studio, files) = begun();
+    let mut all = files.clone();
+    let others = [
+        "README.md",
+        "content/figures/source.drawio",
+        ".git/HEAD",
+        ".git/config",
+        "__MACOSX/content/._deck.toml",
+        "content/.DS_Store",
+        "dist/index.html",
+    ];
+    all.extend(others.map(|name| (name.to_string(), b"x".to_vec())));
+    let packed = archive::pack("lesson", &all).expect("it is small");
+    let packed = [("x.zip".to_string(), packed)].into();
+    let (answer, unpacked) = ask(&mut studio, &json!({ "do": "unpack" }), packed);
+    assert_eq!(unpacked, files);
+    let omitted = json!([".git/", "README.md", "content/figures/source.drawio"]);
+    assert_eq!(answer["omitted"], omitted);
+}
+
 /// The page still shows the last good slides, with the mistake.
 #[test]
 fn a_broken_claim_is_told_with_its_run() {

@@ -60,7 +60,7 @@ enum Request {
     Copy,
     /// An archive of all its files.
     Pack,
-    /// The files in an archive.
+    /// The files of the deck in an archive, and the names of the others.
     Unpack,
 }
 
@@ -183,7 +183,7 @@ impl Studio {
             Request::Unpack => {
                 let bytes = files.into_values().next().unwrap_or_default();
                 match archive::unpack(&bytes) {
-                    Ok(files) => (json!({}), deck_folder(files)),
+                    Ok(files) => deck_folder(files),
                     Err(error) => cannot(&error.to_string()),
                 }
             }
@@ -459,26 +459,49 @@ fn has_ending(name: &str, endings: &[&str]) -> bool {
     endings.contains(&ending.to_lowercase().as_str())
 }
 
-/// The files of a folder as `synod new` makes it, whatever is around the deck in these files.
-fn deck_folder(files: Files) -> Files {
+/// The deck in the files of an archive, laid out as by `synod new`, and the names of the others.
+fn deck_folder(files: Files) -> Answer {
     let is_settings = |name: &&String| name.rsplit('/').next() == Some("deck.toml");
     let settings = files.keys().filter(is_settings);
     let first = settings.min_by_key(|name| name.len());
     let Some(place) = first.map(|name| name.trim_end_matches("deck.toml").to_string()) else {
-        return Files::new();
+        return (json!({}), Files::new());
+    };
+    let (root, prefix) = match place.strip_suffix(CONTENT) {
+        Some(root) => (root, ""),
+        None => (place.as_str(), CONTENT),
     };
 
-    let around = place.strip_suffix(CONTENT);
-    let new_name = |name: String| match around {
-        Some(around) => name.strip_prefix(around).map(str::to_string),
-        None => name
-            .strip_prefix(&place)
-            .map(|name| format!("{CONTENT}{name}")),
+    let is_kept = |path: &String| match path.strip_prefix(CONTENT) {
+        Some(name) => name == CHECKS || is_part(name),
+        None => path.starts_with(TEMPLATES),
     };
-    files
-        .into_iter()
-        .filter_map(|(name, bytes)| Some((new_name(name)?, bytes)))
-        .collect()
+    let (mut kept, mut omitted) = (Files::new(), Vec::new());
+    for (name, bytes) in files {
+        let inner = name.strip_prefix(root);
+        match inner.map(|name| format!("{prefix}{name}")).filter(is_kept) {
+            Some(path) => drop(kept.insert(path, bytes)),
+            None => omitted.extend(omitted_name(inner.unwrap_or(&name))),
+        }
+    }
+    omitted.dedup();
+    (json!({ "omitted": omitted }), kept)
+}
+
+/// How to report a file that is left out, unless it is generated. A folder such as `.git` is
+/// reported as a whole.
+fn omitted_name(path: &str) -> Option<String> {
+    let mut name = String::new();
+    for part in path.split_inclusive('/') {
+        if ["__MACOSX/", ".DS_Store", "dist/"].contains(&part) || part.starts_with("._") {
+            return None;
+        }
+        name.push_str(part);
+        if is_hidden(part) {
+            break;
+        }
+    }
+    Some(name)
 }
 
 /// A number that is different if a deck needs other searches.

@@ -189,6 +189,14 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     crate::studio::full_storage => a_copy_is_saved_when_the_storage_is_full,
     #[ignore = "slow: tests/run full"]
     crate::studio::forgotten_window => a_lesson_opens_again_beside_its_presenter_window,
+    #[ignore = "slow: tests/run full"]
+    crate::studio::typed_text => the_studio_saves_typed_text_or_asks,
+    #[ignore = "slow: tests/run full"]
+    crate::studio::refused_text => the_studio_does_not_drop_a_refused_text,
+    #[ignore = "slow: tests/run full"]
+    crate::studio::keyboard_focus => the_slide_in_the_studio_has_the_focus,
+    #[ignore = "slow: tests/run full"]
+    crate::studio::copied_lesson => the_studio_says_what_it_could_not_copy,
     crate::changes::in_every_deck => no_sentence_is_false_after_any_change_in_any_deck,
     crate::changes::with_weak_conditions => a_sentence_needs_no_conditions_to_stay_true,
     crate::controls::restarts => a_restarted_actor_no_longer_looks_crashed,

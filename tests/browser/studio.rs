@@ -112,6 +112,12 @@ async fn change_headline(browser: &Browser, words: &str) {
 }
 
 async fn type_headline(browser: &Browser, words: &str) {
+    draft_headline(browser, words).await;
+    browser.press("\u{e007}").await;
+}
+
+/// Types another headline, and leaves its field open.
+async fn draft_headline(browser: &Browser, words: &str) {
     let field = format!("{SLIDE}.querySelector('#synod-edit').shadowRoot.querySelector('.field')");
     browser
         .ask(&format!("({SLIDE}.querySelector('h1').click(), true)"))
@@ -120,7 +126,7 @@ async fn type_headline(browser: &Browser, words: &str) {
     browser
         .ask(&format!("({field}.focus(), {field}.select(), true)"))
         .await;
-    browser.press(&format!("{words}\u{e007}")).await;
+    browser.press(words).await;
 }
 
 /// The archive that the page gives the author after a click on this button.
@@ -468,5 +474,99 @@ pub async fn forgotten_window(browser: &mut Browser) {
     browser.wait_for(is_taken_over).await;
     browser.click("#lessons button").await;
     wait_for_headline(browser, "").await;
+    forget_the_network(browser).await;
+}
+
+/// Whether the slide makes the browser ask before it goes away. Drivers answer the dialog itself.
+async fn asks_before_leaving(browser: &Browser) -> bool {
+    let leave = "document.defaultView.dispatchEvent(new Event('beforeunload', {cancelable: true}))";
+    browser.ask(&on_slide(leave)).await == false
+}
+
+/// The buttons of the top bar wait for a text that is being typed, and other ways out ask.
+pub async fn typed_text(browser: &mut Browser) {
+    let _host = begin(browser).await;
+    assert!(!asks_before_leaving(browser).await);
+    draft_headline(browser, "First draft").await;
+    assert!(asks_before_leaving(browser).await);
+    let saved = inside(download(browser, "#save").await);
+    assert!(String::from_utf8_lossy(&saved["content/deck.toml"]).contains("First draft"));
+
+    browser.click("#back").await;
+    browser.wait_for("!document.body.className").await;
+    browser.wait_for("document.body.ariaBusy === 'false'").await;
+    browser.click("#lessons button").await;
+    wait_for_headline(browser, "First draft").await;
+    draft_headline(browser, "Second draft").await;
+    // This click leaves the field no time to lose the focus.
+    browser.ask("document.querySelector('#back').click()").await;
+    browser.wait_for("document.body.ariaBusy === 'false'").await;
+    browser.click("#lessons button").await;
+    wait_for_headline(browser, "Second draft").await;
+}
+
+/// While a text cannot be stored, nothing claims that it is, and leaving the lesson asks.
+pub async fn refused_text(browser: &mut Browser) {
+    let _host = begin(browser).await;
+    let fill = "(window.put = IDBObjectStore.prototype.put, IDBObjectStore.prototype.put = () => {
+        throw new DOMException('', 'QuotaExceededError');
+    }, window.confirm = () => !(window.hasAsked = true), true)";
+    browser.ask(fill).await;
+    type_headline(browser, "Too much").await;
+    let bar = on_slide(&format!("{}.querySelector('.bar p')", edit::DESK));
+    let is_refused = format!("{bar}.textContent.includes('no room left')");
+    browser.wait_for(&is_refused).await;
+    let status = browser.text("#saved").await;
+    assert_eq!(status, "The last change could not be stored");
+    assert!(asks_before_leaving(browser).await);
+
+    download(browser, "#save").await;
+    assert!(browser.text("#said").await.contains("lacks the text"));
+    browser.click("#back").await;
+    browser.wait_for("!!window.hasAsked").await;
+
+    browser.ask("!!(IDBObjectStore.prototype.put = put)").await;
+    browser.press("\u{e007}").await;
+    wait_for_headline(browser, "Too much").await;
+    assert_eq!(browser.text("#saved").await, "Saved in this browser");
+}
+
+/// The arrow keys turn the slides after opening a lesson, and after a click in the top bar.
+pub async fn keyboard_focus(browser: &mut Browser) {
+    let _host = begin(browser).await;
+    let has_focus = format!("{SLIDE}.hasFocus()");
+    browser.wait_for(&has_focus).await;
+    download(browser, "#save").await;
+    assert_eq!(browser.ask(&has_focus).await, true);
+
+    browser.click("#back").await;
+    browser.wait_for("document.body.ariaBusy === 'false'").await;
+    browser.click("#lessons button").await;
+    wait_for_headline(browser, "").await;
+    let first = browser.ask(&format!("{SLIDE}.URL")).await;
+    browser.press("\u{e014}").await;
+    browser.wait_for(&format!("{SLIDE}.URL !== {first}")).await;
+}
+
+/// A link to a published lesson names the files that are left out, and explains a missing network.
+pub async fn copied_lesson(browser: &mut Browser) {
+    let files = starter::files(None).into_iter();
+    let mut files: Files = files.collect();
+    files.insert("README.md".into(), "Read me".into());
+    let packed = archive::pack("theirs", &files).expect("it is small");
+    let host = Host::with([("/theirs/lesson.zip".to_string(), packed)].into());
+    let address = host.address("index.html#copy=/theirs/index.html");
+    let says = |words| format!("document.querySelector('#said').textContent.includes('{words}')");
+
+    browser.open(&address).await;
+    browser.wait_for(&says("README.md")).await;
+    browser
+        .wait_for("caches.match('code.js').then((kept) => !!kept)")
+        .await;
+
+    host.has_network.store(false, Ordering::Relaxed);
+    browser.open("about:blank").await;
+    browser.open(&address).await;
+    browser.wait_for(&says("Check your network")).await;
     forget_the_network(browser).await;
 }

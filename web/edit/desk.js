@@ -87,7 +87,7 @@ export class Desk {
     const words = done || cannot || mistakes?.map(({ message }) => message).join("\n");
     if (words) this.said.textContent = words;
     this.said.classList.toggle("wrong", !done && !!words);
-    if (done) stored(SAID, done);
+    if (words) stored(SAID, done || "");
   }
 
   end() {

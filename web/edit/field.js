@@ -5,6 +5,7 @@
  */
 import { make } from "../make.js";
 import { button } from "./desk.js";
+import { trackDraft } from "./drafts.js";
 
 /** The properties that a field takes over from the text below it. */
 const LOOK = ["font", "letter-spacing", "color", "text-align", "text-transform", "direction"];
@@ -52,6 +53,8 @@ export function placeIn(written, shown, letters) {
 
 export class Field {
   isOpen = true;
+  /** The last request to save the text. @type {Promise<Answer> | undefined} */
+  saving;
 
   /**
    * Opens a field over an element.
@@ -79,6 +82,10 @@ export class Field {
     // Whoever looks at another window comes back to the open field.
     this.field.addEventListener("blur", () => {
       if (document.hasFocus() && this.note.hidden) this.keep();
+    });
+    trackDraft(this.field, {
+      isUnsaved: () => this.field.value !== this.before && this.field.ariaBusy !== "true",
+      save: () => this.keep().then(() => this.saving),
     });
     this.grow();
     this.field.focus();
@@ -123,7 +130,8 @@ export class Field {
       return;
     }
     this.field.ariaBusy = "true";
-    const answer = await this.save(this.before, value);
+    this.saving = this.save(this.before, value);
+    const answer = await this.saving;
     this.field.ariaBusy = "false";
     if (answer.saved !== undefined) this.close(way);
     else this.tell(answer);

@@ -5,6 +5,7 @@
  * @import { Answer, Text } from "./types.js"
  */
 import { make } from "../make.js";
+import { saveOnChange } from "./drafts.js";
 
 /**
  * What the parts of the list are called, and which texts are in each.
@@ -42,12 +43,11 @@ export function listOf(texts, save) {
 function row(text, save) {
   const field = make("textarea", { rows: "1" });
   field.value = text.written;
-  const keep = async () => {
-    if (field.value === text.written) return;
-    const answer = await save(text, field.value);
-    if (answer.saved !== undefined) text.written = field.value;
-  };
-  field.addEventListener("change", keep);
+  const keep = saveOnChange(field, async (typed) => {
+    const isSaved = (await save(text, typed)).saved !== undefined;
+    if (isSaved) text.written = typed;
+    return isSaved;
+  });
   field.addEventListener("keydown", (event) => {
     if (event.key !== "Enter" || event.shiftKey || event.isComposing) return;
     event.preventDefault();

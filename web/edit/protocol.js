@@ -7,16 +7,15 @@
 import { make } from "../make.js";
 import { stored } from "../stored.js";
 import { button, island } from "./desk.js";
+import { trackDraft } from "./drafts.js";
 import { CODE } from "./style.js";
 
 /** Where the cursor is in a protocol. The page is loaded again after each change. */
 const CURSOR = "synod-edits-cursor";
 
 /**
- * Offers to change a protocol where the page lists it. Returns whether somebody has typed there
- * what is not saved yet, and how to take the editor away.
- * @type {(live: Live, desk: Desk, file: string, listing: HTMLElement) =>
- *   { isHeld: () => boolean, close: () => void }}
+ * Offers to change a protocol where the page lists it. Returns how to take the editor away.
+ * @type {(live: Live, desk: Desk, file: string, listing: HTMLElement) => { close: () => void }}
  */
 export function editProtocol(live, desk, file, listing) {
   const { host, root } = island(CODE);
@@ -50,8 +49,8 @@ export function editProtocol(live, desk, file, listing) {
   root.append(offer);
   if (stored(CURSOR)) open();
 
+  trackDraft(host, { isUnsaved: () => !!code && code.text() !== before });
   return {
-    isHeld: () => !!code && code.text() !== before,
     close: () => {
       stored(CURSOR, "");
       code?.close();

@@ -152,7 +152,10 @@ export class Recorder {
         this.draw();
       }, "Remove this sentence");
       /** @param {string} typed */
-      const correct = (typed) => { one.say = typed; };
+      const correct = async (typed) => {
+        one.say = typed;
+        return true;
+      };
       return rowOf(one.say, one.happened, correct, remove);
     });
     this.list.replaceChildren(...rows);

@@ -7,6 +7,7 @@
 import { make } from "../make.js";
 import { putBeside } from "./beside.js";
 import { button } from "./desk.js";
+import { saveOnChange } from "./drafts.js";
 
 /** What follows the address of a slide on which a story is recorded. */
 export const RECORDS = "?record";
@@ -15,13 +16,13 @@ export const RECORDS = "?record";
  * A sentence in a list, with what happens during it.
  * @param {string} say
  * @param {string[]} happens
- * @param {(typed: string) => void} correct takes another text of it
+ * @param {(typed: string) => Promise<boolean>} correct takes another text of it, or refuses it
  * @param {...HTMLButtonElement} tools
  */
 export function rowOf(say, happens, correct, ...tools) {
   const field = make("textarea", { rows: "1", "aria-label": "Sentence" });
   field.value = say;
-  field.addEventListener("change", () => correct(field.value));
+  saveOnChange(field, correct);
   field.addEventListener("keydown", (event) => {
     if (event.key !== "Enter" || event.shiftKey) return;
     event.preventDefault();
@@ -57,7 +58,9 @@ export async function openStory({ page }, desk, correct) {
     const remove = () => arrange(story.filter((_, at) => at !== nth));
     const added = { say: "Something else", does: [], until: [] };
     const add = () => arrange([...story.slice(0, nth + 1), added, ...story.slice(nth + 1)]);
-    return rowOf(sentence.say, sentence.happens || [], (typed) => correct(nth + 1, typed), up, down,
+    /** @param {string} typed */
+    const write = async (typed) => (await correct(nth + 1, typed)).saved !== undefined;
+    return rowOf(sentence.say, sentence.happens || [], write, up, down,
       button("✕", remove, "Remove this sentence"),
       button("+", add, "New sentence after this one"));
   });

@@ -5,6 +5,7 @@
  */
 import { stored } from "../stored.js";
 import { Desk, button } from "./desk.js";
+import { hasUnsavedText } from "./drafts.js";
 import { Field } from "./field.js";
 import { shownTexts } from "./find.js";
 import { listOf } from "./list.js";
@@ -19,6 +20,7 @@ const STORY = "synod-edits-story";
 const PICTURE = "synod-edits-picture";
 /** The maximum size of an image; the same as in `src/deck/image.rs`. */
 const IMAGE_MB_MAX = 16;
+const CONFLICT = "This text has been changed elsewhere in the meantime.";
 
 export class TextEditor {
   /** What the page may show … @type {Text[]} */
@@ -37,7 +39,7 @@ export class TextEditor {
   pointer;
   /**
    * The editor for the protocol.
-   * @type {{ isHeld: () => boolean, close: () => void } | undefined}
+   * @type {{ close: () => void } | undefined}
    */
   protocol;
 
@@ -64,7 +66,7 @@ export class TextEditor {
     addEventListener("dragover", this.onDrop);
     addEventListener("drop", this.onDrop);
     addEventListener("paste", this.onDrop);
-    live.isHeld = () => !!this.field?.isOpen || !!this.protocol?.isHeld();
+    live.isHeld = () => !!this.field?.isOpen || hasUnsavedText();
     this.desk.ended = () => {
       observer.disconnect();
       this.protocol?.close();
@@ -104,7 +106,10 @@ export class TextEditor {
   async save({ spot }, before, typed) {
     const { page } = this.live;
     const answer = await this.desk.ask({ do: "change", page, spot, before, text: typed });
-    if (answer.saved === undefined) return answer;
+    if (answer.saved === undefined) {
+      this.desk.take(answer.now === undefined ? answer : { cannot: CONFLICT });
+      return answer;
+    }
     // The next version of the page takes a moment.
     const same = JSON.stringify(spot);
     const now = answer.texts?.find((text) => JSON.stringify(text.spot) === same)?.shown[0];
@@ -163,7 +168,7 @@ export class TextEditor {
     this.field = new Field(this.desk.root, element, text, save, (way) => {
       const all = [...this.shown.keys()];
       if (way) this.open(all[(here + way + all.length) % all.length]);
-      else if (this.live.isOld) this.live.reload();
+      else if (this.live.isOld && !this.live.isHeld()) this.live.reload();
     });
     this.field.point(at);
   }

@@ -64,6 +64,10 @@ export class Lesson {
   making;
   /** Whatever reads or writes files waits for its turn. @type {Promise<unknown>} */
   turn = Promise.resolve();
+  /** Settles when all edits so far have been stored or refused. @type {Promise<unknown>} */
+  edited = Promise.resolve();
+  /** Whether the last change could not be stored. */
+  isRefused = false;
 
   /**
    * @param {WebAssembly.Module} module
@@ -126,7 +130,8 @@ export class Lesson {
     return done;
   }
 
-  onRead = () => this.view.saved(`Saved in ${this.store.place}`);
+  onRead = () => this.view.saved(
+    this.isRefused ? "The last change could not be stored" : `Saved in ${this.store.place}`);
 
   /** @param {unknown} error */
   onLost = (error) => this.view.saved(`The files cannot be read: ${reason(error)}`);
@@ -173,9 +178,9 @@ export class Lesson {
    */
   async answer({ path, query, body }) {
     if (body !== undefined) {
-      const answer = await this.inTurn(() => this.edit(JSON.parse(body)))
+      this.edited = this.inTurn(() => this.edit(JSON.parse(body)))
         .catch((error) => ({ cannot: `This does not work now: ${reason(error)}.` }));
-      return { status: 200, type: "application/json", text: JSON.stringify(answer) };
+      return { status: 200, type: "application/json", text: JSON.stringify(await this.edited) };
     }
 
     const { page } = await this.program.ask({ do: "page", path, query });
@@ -190,9 +195,13 @@ export class Lesson {
 
     try {
       await this.store.write(files, removed);
+      this.isRefused = false;
     } catch (error) {
+      this.isRefused = true;
       await this.takeBack().catch(() => {});
-      return { cannot: `This is not saved: ${reason(error)}.` };
+      return { cannot: `This change could not be stored: ${reason(error)}.` };
+    } finally {
+      this.onRead();
     }
     this.inTurn(() => this.build());
     return answer;

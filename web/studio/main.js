@@ -49,13 +49,18 @@ async function busy(does) {
   document.body.ariaBusy = String(tasks > 0);
 }
 
+/** The first names of a list, and the number of the others. */
+function abbreviate(/** @type {string[]} */ names, /** @type {number} */ max) {
+  const more = names.length > max ? ` and ${names.length - max} more` : "";
+  return names.slice(0, max).join(", ") + more;
+}
+
 /** The templates that the notice is about, even if it has been closed. */
 let noticed = "";
 
 /** Tells the author which templates the pages do not use. @param {string[]} names */
 function showWithheld(names) {
-  const more = names.length > 3 ? ` and ${names.length - 3} more` : "";
-  const listed = names.slice(0, 3).map((name) => `templates/${name}`).join(", ") + more;
+  const listed = abbreviate(names.map((name) => `templates/${name}`), 3);
   if (listed === noticed) return;
   noticed = listed;
   find("#withheld code").textContent = listed;
@@ -109,10 +114,44 @@ async function show(entry, page = "") {
   lessons.then((files) => lesson.program.ask({ do: "lessons" }, files)).catch(() => {});
   document.body.className = "open";
   frame.src = `${lesson.address}${page}`;
+  focusSlide();
+  frame.addEventListener("load", focusSlide, { once: true });
 }
 
-function close() {
-  frame.src = "about:blank";
+function focusSlide() {
+  frame.contentWindow?.focus();
+}
+
+/** Saves what the author is typing on the slide. Returns whether no unsaved text is left there. */
+async function saveDrafts() {
+  /** @type {Promise<unknown>[]} */
+  const saves = [];
+  frame.contentWindow?.dispatchEvent(new CustomEvent("synod-save", { detail: saves }));
+  // The promises of a page that has been replaced never settle.
+  const replaced = new Promise((done) => frame.addEventListener("load", done, { once: true }));
+  await Promise.race([Promise.all(saves), replaced]);
+  await open?.edited;
+  const leaving = new Event("beforeunload", { cancelable: true });
+  return frame.contentWindow?.dispatchEvent(leaving) ?? true;
+}
+
+/** Downloads files of the open lesson. @param {(lesson: Lesson) => Promise<Files>} pack */
+async function downloadLesson(pack) {
+  const isComplete = await saveDrafts();
+  if (open) download(await pack(open));
+  if (isComplete) return;
+  say("The download lacks the text that you are editing, because it is not stored. " +
+    "Copy that text to another place before you leave the slide.");
+}
+
+async function close() {
+  const question = "The text that you are editing is not stored. Leave the lesson and lose it?";
+  if (!await saveDrafts() && !confirm(question)) return;
+
+  // If the frame navigated instead, its page would ask again.
+  frame.remove();
+  frame.removeAttribute("src");
+  find("main").after(frame);
   open?.close();
   open = undefined;
   showWithheld([]);
@@ -183,16 +222,23 @@ async function openFolder() {
  */
 async function unpack(archive, page) {
   const bytes = new Uint8Array(await archive.arrayBuffer());
-  const { files } = await (await loaded).ask({ do: "unpack" }, { archive: bytes });
+  const { files, omitted = [] } = await (await loaded).ask({ do: "unpack" }, { archive: bytes });
   if (!Object.keys(files).length) throw new Error("There is no lesson in this archive.");
   await begin("Lesson", files, page);
+  if (!omitted.length) return;
+  say(`Left out, because a lesson does not use them: ${abbreviate(omitted, 20)}. ` +
+    "Copies from the studio will not have these files, so keep your archive.");
 }
 
 /** Opens a copy of a published lesson, at the same page. @param {URL} page */
 async function copy(page) {
-  const response = await fetch(new URL("lesson.zip", page));
+  const offline = () => {
+    throw new Error("The lesson could not be downloaded from its website. Check your network " +
+      "connection, and load this page again. The lessons in this browser also open offline.");
+  };
+  const response = await fetch(new URL("lesson.zip", page)).catch(offline);
   if (!response.ok) throw new Error("This lesson cannot be changed.");
-  await unpack(await response.blob(), page.pathname.split("/").pop());
+  await unpack(await response.blob().catch(offline), page.pathname.split("/").pop());
 }
 
 /** Gives the author files. @param {Files} files */
@@ -251,10 +297,10 @@ const onClick = (id, does) => find(`#${id}`).addEventListener("click", () => bus
 
 onClick("new", () => create(undefined));
 onClick("folder", openFolder);
-onClick("back", async () => close());
-onClick("save", async () => open && download(await open.saved()));
-onClick("zip", async () => open && download(await open.made("zip")));
-onClick("single", async () => open && download(await open.made("single")));
+onClick("back", close);
+onClick("save", () => downloadLesson((lesson) => lesson.saved()));
+onClick("zip", () => downloadLesson((lesson) => lesson.made("zip")));
+onClick("single", () => downloadLesson((lesson) => lesson.made("single")));
 onClick("stop", async () => {
   if (open?.making) return open.making.stop("");
   if (!open?.running) return open?.search();
@@ -265,6 +311,13 @@ onClick("stop", async () => {
 find("#withheld button").addEventListener("click", () => {
   find("#withheld").hidden = true;
 });
+
+// After a mouse click, keys belong to the slide again. Keyboard users keep their place in the bar.
+for (const bar of [find("header"), find("#withheld button")]) {
+  bar.addEventListener("click", (/** @type {MouseEvent} */ { detail }) => {
+    if (detail) focusSlide();
+  });
+}
 
 const archive = find("#archive");
 archive.addEventListener("change", () => busy(async () => {

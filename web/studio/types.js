@@ -19,6 +19,7 @@
  * @property {string | null} [scene] a scene that shows one of the mistakes
  * @property {object} [answer] what a page gets on which somebody edits
  * @property {string[]} [removed] the files that this has removed
+ * @property {string[]} [omitted] the files of an archive that are no part of its lesson
  * @property {string} [cannot] why there is no answer
  *
  * @typedef {object} Progress how far the program is
