@@ -244,6 +244,15 @@ fn a_setting_is_the_number_behind_its_cell() {
 }
 
 #[test]
+fn an_empty_cell_at_the_end_of_a_row_does_not_get_the_number_before_it() {
+    let header = row(1, &["title", "subtitle", "nextenabled", "hidden"]);
+    let slide = row(2, &["A", "a"]).replace("</row>", "<c r='C2'><v>1</v></c></row>");
+    let book = workbook(&[("slides", &(header + &slide))]);
+    let (site, messages) = build(&saved_as("slides.xlsx", &book));
+    assert!(site.is_some(), "{messages}");
+}
+
+#[test]
 fn what_a_spreadsheet_hides_is_not_published() {
     let header = row(1, &["title", "subtitle"]);
     let exam = row(3, &["Exam", "The answer is B."]);

@@ -359,17 +359,12 @@ fn read_row(
 
     let mut row = Vec::with_capacity(columns.len());
     for (column, at) in columns.iter().zip(&header.positions) {
-        let cell = at.map(|at| {
-            cells
-                .get(at)
-                .cloned()
-                .unwrap_or_else(|| WrittenCell::empty(end))
-        });
-        row.push(if column.kind == "string" {
-            cell
-        } else {
-            cell.map(|cell| cell.as_number(&reader.source))
-        });
+        row.push(at.map(|at| match cells.get(at).cloned() {
+            // A missing cell lies at the end of the last one, and must not get its number.
+            None => WrittenCell::empty(end),
+            Some(cell) if column.kind == "string" => cell,
+            Some(cell) => cell.as_number(&reader.source),
+        }));
     }
 
     let first = reader.place(cells[0].range.clone());
