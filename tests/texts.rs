@@ -304,6 +304,8 @@ fn what_a_slide_cannot_show_is_a_warning() {
 
     let (_, messages) = build(&with_ledger(&["+ simple<br>- slow", ".center[Hi]"], ""));
     assert!(messages.contains("look the same"), "{messages}");
+    let (_, product) = build(&with_ledger(&["*Wait* 2*10*3 seconds"], ""));
+    assert_eq!(product.matches("begins italics").count(), 1, "{product}");
     assert!(messages.contains("read this as a style"), "{messages}");
 
     let (_, messages) = build(&with_ledger(&["Read it.<br><br>[1]: Lamport1978"], ""));

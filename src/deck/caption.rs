@@ -435,7 +435,10 @@ impl<'a> Reader<'a> {
             Event::Start(Tag::Link { dest_url, .. }) => self.link(&clean(dest_url), range.clone()),
 
             Event::Start(Tag::Image { .. }) => {
-                let help = "put it into the column `subtitle` or `more`";
+                let help = match self.kind {
+                    Kind::Notes => "describe it in words; only texts for readers can have images",
+                    _ => "put it into the column `subtitle` or `more`",
+                };
                 self.mistake(range.clone(), "images cannot be shown here", help);
                 false
             }
@@ -659,10 +662,25 @@ impl<'a> Reader<'a> {
                 self.left_over(range);
             }
             Event::End(TagEnd::Paragraph) => self.finish(),
+            Event::Start(Tag::Emphasis) => self.check_product(range.start),
             Event::Start(Tag::List(None)) => self.check_markers(range.start),
             Event::End(TagEnd::TableCell) => self.cell_end = range.end,
             Event::End(TagEnd::TableRow) => self.check_row_end(range.end),
             _ => {}
+        }
+    }
+
+    /// Warns about a product such as `2*10*3`, which would be shown as one number.
+    fn check_product(&mut self, start: usize) {
+        let (before, rest) = self.markdown.text.split_at(start);
+        let is_factor = |sign: char| sign.is_ascii_alphanumeric() || sign == ')';
+        if rest.starts_with('*') && before.ends_with(is_factor) {
+            let message = "this star begins italics inside a word, so readers do not see it";
+            self.warn(
+                start..start + 1,
+                message,
+                "for a product, write `×` or `\\*`",
+            );
         }
     }
 
