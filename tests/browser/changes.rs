@@ -86,3 +86,45 @@ async fn try_changes(browser: &Browser, folder: &Path, page: &str) -> Value {
     let result = browser.client.execute_async(&script, Vec::new()).await;
     result.unwrap_or_else(|error| panic!("{page}: {error}"))
 }
+
+/// A rule that says the same without one of its lines is doubted in the list of steps, too.
+pub async fn in_the_steps(browser: &mut Browser) {
+    let bank = BANK.replace(
+        "@twice off\n",
+        "@twice off\n        say \"It books the money.\"\n",
+    );
+    let slides = format!("{HEADER}0\tA bank\tPay.\t1\t0\t1\t1\n");
+    let folder = built_with("doubted", &slides, SCENE, &[("bank", &bank)], &[]);
+    browser.open(&address(&folder, "index.html#beat=2")).await;
+    browser.wait_for_slide(0).await;
+    browser.press("c").await;
+    browser.click(".listing [role=switch]").await;
+    browser.click("[data-do=steps]").await;
+
+    for place in ["[role=status]", ".story"] {
+        let text = format!("document.querySelector('{place}').textContent");
+        let warning = "It books the money. The change matters here";
+        browser
+            .wait_for(&format!("{text}.includes('{warning}')"))
+            .await;
+    }
+}
+
+/// A game that cannot be won offers to leave out lines, but not numbers.
+pub async fn in_a_game(browser: &mut Browser) {
+    let bank = BANK.replace(
+        "search",
+        "invariant positive\n    bank(1).balance >= 0\n\nsearch",
+    );
+    let scene = "[scene.a]\nslides = [0]\nprotocol = \"bank\"\ncast = { client = 1, bank = 1 }\n\
+        drive = \"network\"\ndare = \"positive\"\nswitches = [\"book\"]\nnumbers = { bank = [1, 2] }\n";
+    let slides = format!("{HEADER}0\tA bank\tPay.\t1\t0\t1\t1\n");
+    let folder = built_with("numbered-game", &slides, scene, &[("bank", &bank)], &[]);
+    browser.open(&address(&folder, "index.html")).await;
+    browser.wait_for_slide(0).await;
+
+    browser.click("[data-do=show]").await;
+    browser.find(".out").await;
+    let offers = "[...document.querySelectorAll('.out')].map((one) => one.textContent)";
+    assert_eq!(browser.ask(offers).await, json!(["Without “book”"]));
+}

@@ -200,6 +200,8 @@ in_one_engine! { in_chromium_only, CHROMIUM:
     crate::changes::in_every_deck => no_sentence_is_false_after_any_change_in_any_deck,
     crate::changes::with_weak_conditions => a_sentence_needs_no_conditions_to_stay_true,
     crate::controls::restarts => a_restarted_actor_no_longer_looks_crashed,
+    crate::changes::in_the_steps => a_changed_rule_is_doubted_in_the_steps,
+    crate::changes::in_a_game => a_game_offers_to_leave_out_only_lines,
     crate::keys::swipe => a_flick_goes_on_and_back,
     crate::walk::one_request => a_page_asks_for_nothing_but_itself,
     crate::motion::rest => nothing_runs_when_nothing_moves,

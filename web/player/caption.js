@@ -79,10 +79,7 @@ export function wordsOf(scene, run, moment, knower) {
  * @type {(scene: Scene, words: string, events: Happening[]) => string | Node[]}
  */
 function withDoubt(scene, words, events) {
-  // The sentences of rules are written for the complete protocol.
-  const isAltered = changedLines(scene, scene.without).flat().length > 0 &&
-    `${scene.without}` !== `${scene.lacks}`;
-  if (!isAltered || !events.some((event) => isDoubtful(scene, event))) return words;
+  if (!events.some((event) => isDoubtful(scene, event))) return words;
   return [new Text(`${words} `), make("small", {}, word("may_be_wrong"))];
 }
 

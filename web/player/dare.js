@@ -8,7 +8,7 @@ import { DO } from "../reader/actions.js";
 import { counted, fill, word } from "../words.js";
 import { find, findAll, make } from "../make.js";
 import { forgetHeight, say } from "../reader/say.js";
-import { oneChanged } from "./simulation/strike.js";
+import { isOfNumbers, oneChanged } from "./simulation/strike.js";
 
 /** The time between two moves that the page shows, in milliseconds. */
 const MOVE_MS = 1000;
@@ -27,12 +27,19 @@ function knownOf(scene, run) {
 }
 
 /**
+ * The labels that stand for lines and not for numbers, without those that the scene lacks anyway.
+ * @type {(labels: string[], lacks: string[]) => string[]}
+ */
+const linesAmong = (labels, lacks) =>
+  labels.filter((label) => !isOfNumbers(label) && !lacks.includes(label));
+
+/**
  * Says how many moves are needed, and which lines are struck out for that.
  * @type {(scene: Scene, run: Run, n: number | undefined) => string}
  */
 function leastOf({ lacks }, run, n) {
   if (!n) return "";
-  const labels = run.without.filter((label) => !lacks.includes(label)).join(", ");
+  const labels = linesAmong(run.without, lacks).join(", ");
   if (labels) return fill(word("possible_without"), { n, labels });
   return fill(word("possible_in"), { n });
 }
@@ -121,7 +128,7 @@ export function dareOf(scene, run, draw) {
     });
 
     const labels = run.isWhole() ? scene.switches.map(([label]) => label) : [];
-    const present = labels.filter((label) => !scene.lacks.includes(label));
+    const present = linesAmong(labels, scene.lacks);
     const others = present.flatMap((label) => [new Text(" "), leaveOut(scene, run, label)]);
     return [never.content.cloneNode(true), new Text(" "), make("small", {}, tried), ...others];
   };

@@ -9,6 +9,7 @@ import { find, findAll, make } from "../make.js";
 import { WORK_MAX } from "./clock.js";
 import { drawLanes } from "./draw/lanes.js";
 import { shape } from "./draw/shape.js";
+import { isDoubtful } from "./simulation/divergence.js";
 import { lastOf, LISTED_MAX, storyOf } from "./simulation/story.js";
 import { bring, chosen } from "../reader/tabs.js";
 import { play } from "./simulation/timeline.js";
@@ -134,9 +135,11 @@ export class Panels {
       this.#lanes.append(this.#future);
     }
 
+    const doubted = events.filter((event) => isDoubtful(this.#scene, event));
     const items = this.#story.map(({ at, me, words }) => {
+      const isDoubted = doubted.some((event) => event.at === at && event.me === me);
       const isEnd = verdict?.event.at === at && verdict.event.me === me;
-      const button = make("button", {}, words);
+      const button = make("button", {}, isDoubted ? `${words} ${word("may_be_wrong")}` : words);
       button.onclick = () => this.#go(at);
       return make("li", isEnd ? { "data-end": verdict.words[0] } : {}, button);
     });

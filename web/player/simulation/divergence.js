@@ -9,6 +9,7 @@
  */
 import { attempt, effect, raw, value } from "./evaluate.js";
 import { prepare } from "./scene.js";
+import { changedLines } from "./strike.js";
 import { play } from "./timeline.js";
 import { endOf, eventsOf, telling } from "./told.js";
 
@@ -70,7 +71,10 @@ export function firstChangedBeat(scene, story) {
  * @type {(scene: Scene, event: Happening) => boolean}
  */
 export function isDoubtful(scene, { me, rule = -1, locals = [], before: world, said }) {
-  if (!said || rule < 0) return false;
+  if (!said || rule < 0 || `${scene.without}` === `${scene.lacks}`) return false;
+  // The sentences of rules are written for the complete protocol.
+  if (!changedLines(scene, scene.without).flat().length) return false;
+
   const frame = { scene, world, me, registers: world.actors[me.id].registers, locals };
 
   /** @param {Rule} one */
