@@ -370,7 +370,8 @@ impl Browser {
         String::from_utf8_lossy(&text)
             .lines()
             .filter(|line| {
-                let own = ["RSLoader", "resource://", "chrome://"];
+                // Firefox's own window actors complain when a frame goes away while they talk.
+                let own = ["RSLoader", "resource://", "chrome://", "JSWindowActorChild"];
                 let is_of_the_engine = own.iter().any(|word| line.contains(word));
                 let mistake = [
                     "JavaScript error",
