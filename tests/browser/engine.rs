@@ -370,8 +370,15 @@ impl Browser {
         String::from_utf8_lossy(&text)
             .lines()
             .filter(|line| {
-                // Firefox's own window actors complain when a frame goes away while they talk.
-                let own = ["RSLoader", "resource://", "chrome://", "JSWindowActorChild"];
+                let own = [
+                    "RSLoader",
+                    "resource://",
+                    "chrome://",
+                    // Its window actors complain when a frame goes away while they talk.
+                    "JSWindowActorChild",
+                    // Our scripts log nothing, and an exception in them is a "JavaScript error".
+                    "console.error: [Exception...",
+                ];
                 let is_of_the_engine = own.iter().any(|word| line.contains(word));
                 let mistake = [
                     "JavaScript error",
