@@ -1,10 +1,8 @@
-//! Recompiles the command when a file of a lesson is added or removed. `include_dir!` only notices
-//! changes to existing files. Also tells benchmarks whether they are optimised.
+//! Recompiles the library when a template is added. `include_dir!` only tracks existing files.
+//!
+//! `content` and `lessons` are not listed, or every edit of a slide would recompile the library
+//! instead of only `main.rs`.
 
 fn main() {
-    println!("cargo::rerun-if-changed=content");
-    println!("cargo::rerun-if-changed=lessons");
-
-    let level = std::env::var("OPT_LEVEL").expect("Cargo sets it");
-    println!("cargo::rustc-env=SYNOD_OPT_LEVEL={level}");
+    println!("cargo::rerun-if-changed=templates");
 }

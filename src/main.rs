@@ -1,4 +1,4 @@
-//! The `synod` command; see [`synod::cli`].
+//! The `synod` command; see [`synod_slides::cli`].
 
 use include_dir::{Dir, include_dir};
 use std::process::ExitCode;
@@ -9,5 +9,5 @@ static CONTENT: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/content");
 static LESSONS: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/lessons");
 
 fn main() -> ExitCode {
-    synod::cli::run(&CONTENT, &LESSONS)
+    synod_slides::cli::run(&CONTENT, &LESSONS)
 }

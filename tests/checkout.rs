@@ -7,7 +7,7 @@ use tempfile::TempDir;
 
 #[test]
 fn a_checkout_on_windows_has_the_same_bytes() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new(env!("SYNOD_ROOT"));
     let folder = TempDir::new().expect("a folder can be made");
     let files = [
         ".gitattributes",

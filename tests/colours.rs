@@ -14,7 +14,7 @@ use synod::protocol::tree::STATEMENTS;
 use synod::protocol::words::{AT_MARGIN, KEYWORDS, PLAIN, colours};
 
 fn root() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
+    PathBuf::from(env!("SYNOD_ROOT"))
 }
 
 fn assert_same(path: &Path, value: &Value) {
@@ -70,10 +70,10 @@ fn every_word_of_the_language_is_known() {
         .expect("the reference has a grammar");
     let in_grammar = grammar.split('"').skip(1).step_by(2);
     let parser = [
-        include_str!("../src/protocol/parse/mod.rs"),
-        include_str!("../src/protocol/parse/claims.rs"),
-        include_str!("../src/protocol/parse/rule.rs"),
-        include_str!("../src/protocol/parse/expression.rs"),
+        include_str!("../crates/protocol/src/parse/mod.rs"),
+        include_str!("../crates/protocol/src/parse/claims.rs"),
+        include_str!("../crates/protocol/src/parse/rule.rs"),
+        include_str!("../crates/protocol/src/parse/expression.rs"),
     ];
     let in_parser = parser.iter().flat_map(|code| code.split("word(\"").skip(1));
     let in_parser = in_parser.filter_map(|code| code.split('"').next());
@@ -83,7 +83,7 @@ fn every_word_of_the_language_is_known() {
     for word in words {
         assert!(
             known.contains(&word),
-            "`{word}` is missing in src/protocol/words.rs"
+            "`{word}` is missing in crates/protocol/src/words.rs"
         );
     }
 }

@@ -1,5 +1,6 @@
 //! Runs the command like a user does.
 
+use crate::binary::synod_binary;
 use crate::deck::HEADER;
 use crate::watched::Watched;
 use expect_test::expect_file;
@@ -17,7 +18,7 @@ pub fn synod(folder: &Path, arguments: &[&str]) -> Output {
 
 /// Prepares to run `synod` in `folder`.
 pub fn command(folder: &Path, arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_synod"));
+    let mut command = Command::new(synod_binary());
     command.current_dir(folder).args(arguments);
     command
 }
@@ -163,7 +164,10 @@ fn help_prints_the_reference_of_the_language_and_the_help_of_commands() {
     let here = Path::new(".");
     let output = synod(here, &["help", "language"]);
     assert_eq!(output.status.code(), Some(0));
-    assert_eq!(said(&output).0, include_str!("../src/protocol/LANGUAGE.md"));
+    assert_eq!(
+        said(&output).0,
+        include_str!("../crates/protocol/LANGUAGE.md")
+    );
     assert_eq!(
         said(&synod(here, &["help"])),
         said(&synod(here, &["--help"]))
@@ -419,7 +423,7 @@ fn unpainted(svg: &str) -> Vec<String> {
 
 #[test]
 fn a_story_becomes_a_picture_that_plays_by_itself() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new(env!("SYNOD_ROOT"));
     let folder = TempDir::new().expect("a folder for a test can be made");
     let file = folder.path().join("large.svg");
     let path = file.to_str().expect("it is text");
@@ -461,7 +465,7 @@ fn a_story_becomes_a_picture_that_plays_by_itself() {
 
 #[test]
 fn a_scene_without_a_story_becomes_no_picture() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new(env!("SYNOD_ROOT"));
     for (scene, message) in [
         ("larg", "did you mean `large`?"),
         ("roles", "nothing happens in the scene `roles`"),

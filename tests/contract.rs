@@ -50,10 +50,7 @@ fn pages_in_other_languages_say_what_rust_says() {
 fn compare(language: &str, lines: &str) -> String {
     let words = serde_json::to_string(&words(language).all()).expect("words are JSON");
     let mut node = Command::new("node")
-        .arg(concat!(
-            env!("CARGO_MANIFEST_DIR"),
-            "/tests/player/contract.mjs"
-        ))
+        .arg(concat!(env!("SYNOD_ROOT"), "/tests/player/contract.mjs"))
         .arg(words)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())

@@ -634,10 +634,7 @@ fn an_unfair_choice_leads_to_a_claim_that_holds() {
 
 fn golden(name: &str, inputs: &Inputs) {
     let (site, messages) = build(inputs);
-    let path = format!(
-        "{}/tests/golden/diagnostics/{name}.txt",
-        env!("CARGO_MANIFEST_DIR")
-    );
+    let path = format!("{}/tests/golden/diagnostics/{name}.txt", env!("SYNOD_ROOT"));
     expect_file![&path].assert_eq(&messages);
     assert_eq!(
         site.is_none(),
@@ -653,7 +650,7 @@ fn golden(name: &str, inputs: &Inputs) {
 #[test]
 fn every_golden_message_belongs_to_a_test() {
     let tests = include_str!("diagnostics.rs");
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/diagnostics");
+    let folder = Path::new(env!("SYNOD_ROOT")).join("tests/golden/diagnostics");
     for entry in fs::read_dir(folder).expect("the folder of golden messages is there") {
         let name = entry
             .expect("it can be listed")

@@ -1008,10 +1008,7 @@ fn reductions_keep_every_verdict_goal_and_outcome_of_the_deck() {
         ("paxos", &[1, 1, 2, 1], &[1], &[none, losses], &BOTH),
         ("paxos", &[2, 2, 1, 1], &[1], &[none], &BOTH[1..]),
     ] {
-        let path = format!(
-            "{}/content/protocols/{name}.protocol",
-            env!("CARGO_MANIFEST_DIR")
-        );
+        let path = format!("{}/content/protocols/{name}.protocol", env!("SYNOD_ROOT"));
         let text = std::fs::read_to_string(path).expect("the protocol is there");
         let program = read(&text).unwrap_or_else(|told| panic!("{told}"));
         let cluster = Cluster::new(cast, limits.to_vec());

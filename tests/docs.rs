@@ -3,6 +3,7 @@
 //! Each page is followed from top to bottom like a newcomer would, in a folder that contains our
 //! decks. CONTRIBUTING.md explains the meaning of its code blocks.
 
+use crate::binary::synod_binary;
 use expect_test::expect_file;
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::collections::BTreeSet;
@@ -123,6 +124,7 @@ fn files_that_the_documentation_names_exist() {
             let Part::Code(path) = part else { continue };
             let ours = [
                 "src/",
+                "crates/",
                 "web/",
                 "tests/",
                 "docs/",
@@ -255,7 +257,7 @@ impl Newcomer<'_> {
             "{line}{help} 2>&1; code=$?; pwd > '{}'; exit $code",
             stands.display()
         );
-        let ours = Path::new(env!("CARGO_BIN_EXE_synod"))
+        let ours = Path::new(synod_binary())
             .parent()
             .expect("it is in a folder");
         let path = format!(
@@ -330,7 +332,7 @@ impl Newcomer<'_> {
 
 /// All pages of the documentation.
 fn pages() -> Vec<Page> {
-    let mut paths = vec![root().join("src/protocol/LANGUAGE.md")];
+    let mut paths = vec![root().join("crates/protocol/LANGUAGE.md")];
     for folder in [root(), root().join("docs")] {
         let entries = fs::read_dir(folder).expect("the folder is there");
         let entries = entries.map(|entry| entry.expect("it can be listed").path());
@@ -425,5 +427,5 @@ fn copy(from: &Path, to: &Path) {
 }
 
 fn root() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
+    PathBuf::from(env!("SYNOD_ROOT"))
 }

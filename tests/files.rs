@@ -1,6 +1,7 @@
 //! Reading and writing when there is something unexpected in the place of a file: links, pipes,
 //! folders, devices, the user's own files.
 
+use crate::binary::synod_binary;
 use crate::command::{command, deck, holds, said, synod};
 use crate::deck::HEADER;
 use std::fs;
@@ -489,7 +490,7 @@ fn a_new_deck_that_cannot_be_written_leaves_nothing() {
     // We simulate a full disk with a limit on file sizes that one of the lesson's files exceeds.
     let script = "trap '' XFSZ; ulimit -f 4; exec \"$0\" new a/deck --lesson raft";
     let output = Command::new("bash")
-        .args(["-c", script, env!("CARGO_BIN_EXE_synod")])
+        .args(["-c", script, synod_binary()])
         .current_dir(folder.path())
         .output()
         .expect("bash starts");
@@ -620,11 +621,7 @@ fn a_result_that_cannot_be_written_is_the_machine_and_a_closed_pipe_is_nothing()
             err.contains("cannot write the result"),
             "{arguments:?}: {err}"
         );
-        let closed = format!(
-            "{} {} | true",
-            env!("CARGO_BIN_EXE_synod"),
-            arguments.join(" ")
-        );
+        let closed = format!("{} {} | true", synod_binary(), arguments.join(" "));
         let script = format!("set -o pipefail; {closed}");
         let output = Command::new("bash")
             .args(["-c", &script])

@@ -234,7 +234,7 @@ pub fn words(language: &str) -> Words {
 
 /// A file of the project.
 pub fn file(path: &str) -> Vec<u8> {
-    std::fs::read(format!("{}/{path}", env!("CARGO_MANIFEST_DIR"))).expect("it is there")
+    std::fs::read(format!("{}/{path}", env!("SYNOD_ROOT"))).expect("it is there")
 }
 
 /// The scenes that play [`LIMITS`], by name.

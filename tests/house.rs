@@ -202,16 +202,6 @@ fn tests_turn_on_no_features_that_the_command_does_not() {
     );
 }
 
-/// Link-time optimisation uses the level of the final crate, which is 0 in `release`.
-#[test]
-fn the_published_program_is_linked_with_optimisation() {
-    let read = |path| fs::read_to_string(root().join(path)).expect("it can be read");
-    let (workflow, manifest) = (read(".github/workflows/release.yml"), read("Cargo.toml"));
-
-    assert!(workflow.contains("cargo build --profile published"));
-    assert!(manifest.contains("[profile.published.package]\nsynod = { opt-level = 3 }"));
-}
-
 #[test]
 fn only_the_command_line_touches_the_world() {
     let world = [
@@ -446,5 +436,5 @@ fn files(folders: &[&str], ending: &str) -> Vec<(PathBuf, String)> {
 }
 
 fn root() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
+    PathBuf::from(env!("SYNOD_ROOT"))
 }

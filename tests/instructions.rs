@@ -2,6 +2,7 @@
 //! are the same in every run, however fast or busy the machine is. `tests/run` installs valgrind,
 //! which counts them.
 
+use crate::binary::synod_binary;
 use crate::command::{said, synod};
 use crate::page::walk;
 use crate::work::no_more_than_before;
@@ -24,7 +25,7 @@ type Files = BTreeMap<String, Vec<u8>>;
 fn builds_take_no_more_instructions_than_before() {
     let [few, many] = [24, 224].map(|n_slides| instructions(&texts(n_slides), &["build"]));
     let mut kept = Files::new();
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/kept/first/content");
+    let folder = Path::new(env!("SYNOD_ROOT")).join("tests/kept/first/content");
     walk(&folder, "", &mut kept);
     // Its own settings ask for its own templates.
     kept.insert("deck.toml".into(), SETTINGS.into());
@@ -106,7 +107,7 @@ fn instructions(files: &Files, arguments: &[&str]) -> u64 {
 
     let output = Command::new("valgrind")
         .args(["--tool=cachegrind", "--cache-sim=no"])
-        .args(["--cachegrind-out-file=counted", env!("CARGO_BIN_EXE_synod")])
+        .args(["--cachegrind-out-file=counted", synod_binary()])
         .args(arguments)
         .current_dir(folder.path())
         .output();

@@ -22,7 +22,7 @@ use tempfile::TempDir;
 
 /// The decks, by name.
 fn decks() -> Vec<(String, PathBuf)> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/kept");
+    let folder = Path::new(env!("SYNOD_ROOT")).join("tests/kept");
     let entries = fs::read_dir(folder)
         .expect("it is there")
         .flatten()
@@ -228,10 +228,7 @@ fn plays(folder: &Path, deck: &Inputs, site: &Site) -> String {
         "keys": keys,
     });
     let mut node = Command::new("node")
-        .arg(concat!(
-            env!("CARGO_MANIFEST_DIR"),
-            "/tests/player/kept.mjs"
-        ))
+        .arg(concat!(env!("SYNOD_ROOT"), "/tests/player/kept.mjs"))
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .spawn()

@@ -28,7 +28,7 @@ const WORDS_MAX: usize = 60;
 
 /// The folder of each lesson, by its name.
 pub fn lessons() -> BTreeMap<String, PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
+    let folder = Path::new(env!("SYNOD_ROOT")).join("lessons");
     let entries = fs::read_dir(folder).expect("the lessons are there");
     let paths = entries.map(|entry| entry.expect("it can be listed").path());
     let lessons: BTreeMap<String, PathBuf> = paths
@@ -127,7 +127,7 @@ const LAST_MAX: usize = 40;
 #[test]
 fn to_pick_the_last_answer_does_not_help() {
     let mut lessons = lessons();
-    let paxos = Path::new(env!("CARGO_MANIFEST_DIR")).join("content");
+    let paxos = Path::new(env!("SYNOD_ROOT")).join("content");
     lessons.insert("paxos".to_string(), paxos);
     let (mut n_last, mut n_guesses) = (0, 0);
     for (name, folder) in lessons {

@@ -6,6 +6,7 @@
 
 mod ahead;
 mod beginnings;
+mod binary;
 mod called;
 mod checkout;
 mod choices;

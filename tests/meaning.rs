@@ -130,7 +130,7 @@ fn written(play: &Play) -> Vec<(&'static str, String, Claim, Meaning)> {
 #[test]
 fn what_the_authors_of_lessons_have_written_is_among_the_readings() {
     let mut decks = lessons();
-    let paxos = Path::new(env!("CARGO_MANIFEST_DIR")).join("content");
+    let paxos = Path::new(env!("SYNOD_ROOT")).join("content");
     decks.insert("paxos".to_string(), paxos);
 
     // How many there are of each kind, how many are offered, and how many among the first three.

@@ -897,10 +897,7 @@ fn golden(name: &str, protocol: String) {
         .insert("protocols/p.protocol".to_string(), protocol.into_bytes());
     let (site, messages) = build(&deck);
     assert!(site.is_none(), "{name} is no mistake");
-    let path = format!(
-        "{}/tests/golden/protocols/{name}.txt",
-        env!("CARGO_MANIFEST_DIR")
-    );
+    let path = format!("{}/tests/golden/protocols/{name}.txt", env!("SYNOD_ROOT"));
     expect_file![path].assert_eq(&messages);
 }
 

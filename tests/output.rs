@@ -1,6 +1,7 @@
 //! Whatever happens, the output folder contains either the complete old deck or the complete new
 //! one.
 
+use crate::binary::synod_binary;
 use crate::command::{command, deck, said, synod};
 use crate::deck::HEADER;
 use std::collections::BTreeMap;
@@ -125,7 +126,7 @@ fn the_output_folder_stays_the_same_one() {
 #[cfg(unix)]
 fn as_nobody(folder: &Path) -> std::process::Output {
     let binary = folder.join("synod");
-    fs::copy(env!("CARGO_BIN_EXE_synod"), &binary).expect("it can be copied");
+    fs::copy(synod_binary(), &binary).expect("it can be copied");
     let chmod = |mode: &str| {
         let changed = Command::new("chmod")
             .args(["-R", mode, "."])
@@ -159,10 +160,7 @@ fn a_full_disk_leaves_the_earlier_deck() {
     fs::write(folder.path().join("content/deck.toml"), "title = \"B\"\n")
         .expect("it can be written");
     // We simulate a full disk with a limit on file sizes.
-    let script = format!(
-        "trap '' XFSZ; ulimit -f 4; exec {} -q",
-        env!("CARGO_BIN_EXE_synod")
-    );
+    let script = format!("trap '' XFSZ; ulimit -f 4; exec {} -q", synod_binary());
     let output = Command::new("bash")
         .args(["-c", &script])
         .current_dir(folder.path())

@@ -15,7 +15,7 @@ use synod::site::{Extras, Folder, Inputs, Site};
 use synod::tla;
 use synod::verify::Searches;
 
-const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+const ROOT: &str = env!("SYNOD_ROOT");
 
 #[test]
 fn a_page_is_the_markup_that_themes_and_scripts_rely_on() {

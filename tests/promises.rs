@@ -17,7 +17,7 @@ use synod::simulation::world::World;
 fn scenes(folder: &str) -> Vec<Scene> {
     content(
         folder,
-        &deck_in(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder)),
+        &deck_in(&Path::new(env!("SYNOD_ROOT")).join(folder)),
     )
     .scenes
 }
@@ -173,7 +173,7 @@ fn a_run_that_only_a_limit_ends_says_so() {
 
 #[test]
 fn acceptors_that_have_not_voted_break_no_claim_about_votes() {
-    let mut deck = deck_in(&Path::new(env!("CARGO_MANIFEST_DIR")).join("content"));
+    let mut deck = deck_in(&Path::new(env!("SYNOD_ROOT")).join("content"));
     deck.content.files.insert(
         "scenes.toml".to_string(),
         foretold::LARGE.replace(" @ 0ms", "").into(),

@@ -135,10 +135,7 @@ pub fn read(text: &str) -> Program {
 }
 
 fn shipped(name: &str) -> Program {
-    let path = format!(
-        "{}/content/protocols/{name}.protocol",
-        env!("CARGO_MANIFEST_DIR")
-    );
+    let path = format!("{}/content/protocols/{name}.protocol", env!("SYNOD_ROOT"));
     read(&std::fs::read_to_string(path).expect("the protocol is there"))
 }
 
@@ -353,7 +350,7 @@ fn quick_claims_are_the_claims() {
 /// The committed search results are up to date, so a build of the deck does not need to search.
 #[test]
 fn the_deck_has_been_searched_as_it_is() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("content");
+    let root = Path::new(env!("SYNOD_ROOT")).join("content");
     let mut inputs = Inputs::default();
     inputs.content.name = "content".to_string();
     for folder in ["", "protocols/"] {

@@ -185,7 +185,7 @@ fn text(name: &str) -> &'static str {
 }
 
 fn deck_of(name: &str) -> Inputs {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR"))
+    let folder = Path::new(env!("SYNOD_ROOT"))
         .join("tests/published")
         .join(name);
     let mut deck = inputs(b"", "");

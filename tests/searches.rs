@@ -1,6 +1,7 @@
 //! The costs and messages of searches: limits on memory and time, restarts of actors, and warnings
 //! about everything that is not searched.
 
+use crate::binary::synod_binary;
 use crate::deck::{HEADER, build, inputs};
 use crate::foretold::FORKS;
 use crate::protocols::read;
@@ -1341,7 +1342,7 @@ fn verified_in(kilobytes: u32, protocol: &str, scenes: &str) -> std::process::Ou
     }
     let limited = format!("ulimit -v {kilobytes}; exec \"$0\" verify");
     std::process::Command::new("sh")
-        .args(["-c", &limited, env!("CARGO_BIN_EXE_synod")])
+        .args(["-c", &limited, synod_binary()])
         .current_dir(folder.path())
         .output()
         .expect("a shell starts")

@@ -22,7 +22,7 @@ fn a_table_means_the_same_whichever_program_saved_it() {
         built(&deck).files
     };
     let expected = build(table.as_bytes(), "tsv");
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/spreadsheets");
+    let folder = Path::new(env!("SYNOD_ROOT")).join("tests/spreadsheets");
     for file in fs::read_dir(folder).expect("the folder is there") {
         let path = file.expect("it can be listed").path();
         let table = fs::read(&path).expect("it can be read");

@@ -269,7 +269,7 @@ const MARKUP: &str = "'\"></style></script></title><img src=stranger onerror=str
 /// The deck about Paxos has nearly every kind of slide.
 #[test]
 fn styles_words_and_drawings_are_used_but_add_no_markup() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new(env!("SYNOD_ROOT"));
     let read = |name: &str| fs::read_to_string(root.join(name)).expect("it is in the project");
     let mut studio = Studio::default();
     for folder in ["content", "content/protocols"] {
@@ -403,7 +403,7 @@ fn a_lesson_starts_from_one_that_has_been_loaded() {
 #[test]
 #[ignore = "slow: tests/run full, which builds the page"]
 fn the_page_is_quickly_loaded() {
-    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("target/studio/page");
+    let page = Path::new(env!("SYNOD_ROOT")).join("target/studio/page");
     let files = [
         "index.html",
         "main.js",

@@ -164,16 +164,13 @@ impl Case {
 }
 
 fn shipped(name: &str) -> Program {
-    let path = format!(
-        "{}/content/protocols/{name}.protocol",
-        env!("CARGO_MANIFEST_DIR")
-    );
+    let path = format!("{}/content/protocols/{name}.protocol", env!("SYNOD_ROOT"));
     read(&fs::read_to_string(path).expect("the protocol is there"))
 }
 
 /// A command that runs a class of TLC in Java, using only the local network interface.
 fn java(folder: &Path, port: u16, class: &str) -> Command {
-    let jar = Path::new(env!("CARGO_MANIFEST_DIR")).join("target/tools/tla2tools.jar");
+    let jar = Path::new(env!("SYNOD_ROOT")).join("target/tools/tla2tools.jar");
     assert!(
         jar.is_file(),
         "{} is missing: tests/run installs it",
@@ -705,10 +702,7 @@ eventually an_answer
 
 /// The text of a published protocol.
 fn text(name: &str) -> String {
-    let path = format!(
-        "{}/tests/protocols/{name}.protocol",
-        env!("CARGO_MANIFEST_DIR")
-    );
+    let path = format!("{}/tests/protocols/{name}.protocol", env!("SYNOD_ROOT"));
     fs::read_to_string(path).expect("the protocol is there")
 }
 
@@ -912,7 +906,7 @@ fn read_log(path: &Path) -> String {
 /// The module is meant to be read by people, so review its layout when this changes.
 #[test]
 fn the_module_of_paxos_reads_as_it_does() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/tla");
+    let folder = Path::new(env!("SYNOD_ROOT")).join("tests/golden/tla");
     for (name, text) in &tla::export("paxos", &shipped("paxos"))[..2] {
         expect_file![folder.join(name)].assert_eq(text);
     }
@@ -921,7 +915,7 @@ fn the_module_of_paxos_reads_as_it_does() {
 #[test]
 fn export_writes_a_module_and_a_configuration_for_each_search_in_every_order() {
     let folder = TempDir::new().expect("a folder for a test can be made");
-    let content = format!("{}/content", env!("CARGO_MANIFEST_DIR"));
+    let content = format!("{}/content", env!("SYNOD_ROOT"));
     let export = |name| {
         said(&synod(
             folder.path(),
@@ -1060,7 +1054,7 @@ fn a_module_grows_with_its_protocol_and_not_faster() {
 #[ignore = "slow: tests/run full"]
 fn tlc_reads_what_export_writes() {
     let folder = TempDir::new().expect("a folder for a test can be made");
-    let content = format!("{}/content", env!("CARGO_MANIFEST_DIR"));
+    let content = format!("{}/content", env!("SYNOD_ROOT"));
     synod(
         folder.path(),
         &["export", "primary", "--tla", "tla", "--content", &content],

@@ -1,5 +1,6 @@
 //! Tells small traces, as TLC, Apalache and Quint write them.
 
+use crate::binary::synod_binary;
 use crate::command::{said, synod};
 use expect_test::{Expect, expect};
 use std::fmt::Write;
@@ -512,7 +513,7 @@ impl Drop for Running {
 #[test]
 fn the_pages_follow_a_tool_that_writes_its_trace_again() {
     let folder = with("seat.txt", &SEAT[..200]);
-    let mut command = Command::new(env!("CARGO_BIN_EXE_synod"));
+    let mut command = Command::new(synod_binary());
     command
         .args(["trace", "seat.txt", "--watch"])
         .current_dir(folder.path());

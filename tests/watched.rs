@@ -1,5 +1,6 @@
 //! Runs `synod watch` on a deck in a temporary folder.
 
+use crate::binary::synod_binary;
 use std::fs;
 use std::io::{BufRead, BufReader, Read};
 use std::path::PathBuf;
@@ -29,7 +30,7 @@ impl Drop for Watched {
 impl Watched {
     /// Watches the deck in `folder`.
     pub fn start(folder: TempDir, arguments: &[&str]) -> Watched {
-        let mut child = Command::new(env!("CARGO_BIN_EXE_synod"))
+        let mut child = Command::new(synod_binary())
             .args(["watch", "--port", "0"])
             .args(arguments)
             .current_dir(folder.path())

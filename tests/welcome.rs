@@ -1,5 +1,6 @@
 //! Opens the program like somebody who double-clicks it: in a terminal of its own, without a command.
 
+use crate::binary::synod_binary;
 use serde_json::Value;
 use std::env;
 use std::fs::{self, Permissions};
@@ -45,7 +46,7 @@ impl Started {
         let program = folder.path().join("synod");
         // A file that this process has written may still be open in a child of another test.
         let mut copy = Command::new("cp");
-        let copy = copy.arg(env!("CARGO_BIN_EXE_synod")).arg(&program).status();
+        let copy = copy.arg(synod_binary()).arg(&program).status();
         assert!(copy.expect("it starts").success());
         let new = Command::new(&program)
             .args(["new", "mine", "-q"])

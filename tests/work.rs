@@ -157,5 +157,5 @@ fn read(deck: &Inputs) -> String {
 }
 
 fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).to_path_buf()
+    Path::new(env!("SYNOD_ROOT")).to_path_buf()
 }

@@ -258,5 +258,5 @@ fn needs(job: &Yaml) -> impl Iterator<Item = &str> {
 }
 
 fn root() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
+    PathBuf::from(env!("SYNOD_ROOT"))
 }

@@ -12,7 +12,7 @@ pub type TemplateFiles = BTreeMap<String, Arc<Source>>;
 /// The paths of built-in templates begin with this in messages.
 pub const PATH: &str = "(built-in) ";
 
-static TEMPLATES: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/../templates");
+static TEMPLATES: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/templates");
 
 /// The files, by their path in `templates/`.
 pub fn sources() -> TemplateFiles {

@@ -1,5 +1,6 @@
 //! Writes decks to disk for the browser tests.
 
+use crate::binary::synod_binary;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fs;
@@ -102,7 +103,7 @@ pub fn lesson(name: &str, is_listening: bool) -> PathBuf {
 /// The folder of all lessons with their front page.
 pub fn site() -> PathBuf {
     let out = root().join("target/browser-tests/site");
-    let built = Command::new(env!("CARGO_BIN_EXE_synod"))
+    let built = Command::new(synod_binary())
         .args(["site", "-q", "--out"])
         .arg(&out)
         .args(lessons().into_iter().map(|(_, source)| source))
@@ -154,7 +155,7 @@ pub fn listening(page: &str) -> String {
 /// The shipped deck as an archive, made in `folder`.
 pub fn pack(folder: &Path) -> fs::File {
     let file = folder.join("deck.zip");
-    let packed = Command::new(env!("CARGO_BIN_EXE_synod"))
+    let packed = Command::new(synod_binary())
         .args(["zip", "-q"])
         .arg(&file)
         .current_dir(root())
@@ -304,13 +305,13 @@ pub fn page(state: u32) -> String {
 }
 
 pub fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
+    Path::new(env!("SYNOD_ROOT"))
 }
 
 fn build(content: &Path, templates: &Path, out: &Path, arguments: &[&str]) {
     // A template folder that is given explicitly must exist. An empty one changes nothing.
     fs::create_dir_all(templates).expect("target can be written");
-    let build = Command::new(env!("CARGO_BIN_EXE_synod"))
+    let build = Command::new(synod_binary())
         .args(["build", "--single", "-q", "--content"])
         .arg(content)
         .arg("--templates")

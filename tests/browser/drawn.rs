@@ -1,6 +1,7 @@
 //! What a browser on the author's machine draws for other programs: pictures, previews and PDF
 //! files.
 
+use crate::binary::synod_binary;
 use crate::deck::{HEADER, address, built_as, root};
 use crate::engine::Browser;
 use serde_json::json;
@@ -14,7 +15,7 @@ fn written(arguments: &[&str], file: &str) -> PathBuf {
     let folder = root().join("target/browser-tests/drawn");
     fs::create_dir_all(&folder).expect("target can be written");
     let file = folder.join(file);
-    let output = Command::new(env!("CARGO_BIN_EXE_synod"))
+    let output = Command::new(synod_binary())
         .args(arguments)
         .arg(&file)
         .current_dir(root())

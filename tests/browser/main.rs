@@ -4,6 +4,8 @@
 //! need. If a browser is missing, its tests fail with a message.
 
 mod access;
+#[path = "../binary.rs"]
+mod binary;
 mod changes;
 mod controls;
 mod dares;

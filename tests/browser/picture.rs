@@ -1,6 +1,7 @@
 //! Animated pictures of scenes: they play wherever images are shown, each sentence appears, and
 //! with reduced motion all sentences are visible at once.
 
+use crate::binary::synod_binary;
 use crate::deck::root;
 use crate::engine::Browser;
 use serde_json::{Value, json};
@@ -14,7 +15,7 @@ fn picture(engine: &str) -> PathBuf {
         .join("target/browser-tests")
         .join(format!("picture-{engine}"));
     fs::create_dir_all(&folder).expect("target can be written");
-    let written = Command::new(env!("CARGO_BIN_EXE_synod"))
+    let written = Command::new(synod_binary())
         .args(["picture", "-q", "large"])
         .arg(folder.join("large.svg"))
         .current_dir(root())

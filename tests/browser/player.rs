@@ -327,7 +327,7 @@ pub async fn foretold(browser: &mut Browser) {
 
 /// Bundles a module with all its imports into one script.
 fn bundle(module: &str) -> String {
-    let root = env!("CARGO_MANIFEST_DIR");
+    let root = env!("SYNOD_ROOT");
     let output = Command::new(format!("{root}/web/node_modules/.bin/esbuild"))
         .args(["--bundle", &format!("{root}/{module}")])
         .output()

@@ -8,7 +8,7 @@ import { still } from "./draw/messages.js";
 import { sentenceOf } from "./simulation/story.js";
 import { beatAt, endOf } from "./simulation/told.js";
 
-/** The time it takes to read a text, in milliseconds; the same as in src/story/mod.rs. */
+/** The time it takes to read a text, in milliseconds; the same as in crates/story/src/lib.rs. */
 const readingMs = (/** @type {string} */ text) => 700 + 260 * text.split(/\s+/).length;
 /**
  * The time for an event that repeats what another actor of the same role has just done, in

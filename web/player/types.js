@@ -2,8 +2,8 @@
  * The types that the player's modules share.
  *
  * `WireScene` is what a page contains: src/page/wire.rs writes it. The types up to `Program` are
- * those of src/protocol/program.rs, with the same names, as far as the player uses them. All values
- * of other types are created by the player and are never stored.
+ * those of crates/protocol/src/program.rs, with the same names, as far as the player uses them. All
+ * values of other types are created by the player and are never stored.
  *
  * @typedef {any} Expr `"Me"`, or an object with the kind of the expression as its only key
  * @typedef {any} Constant `"None"`, or an object with the type of the value as its only key

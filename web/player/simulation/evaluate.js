@@ -1,5 +1,5 @@
 /**
- * Evaluates expressions and rules, in the same way as src/protocol/frame.rs and evaluate.rs.
+ * Evaluates expressions and rules, in the same way as crates/protocol/src/frame.rs and evaluate.rs.
  *
  * An actor is an object from `scene.actors`, a set is an array of them in order, and a list is an
  * array. Nothing is represented by null. A record is an array of its fields with the flag
@@ -76,7 +76,7 @@ const numbers = (does) => (a, b) => does(numeric(a), numeric(b));
 
 /** @typedef {Record<string, (a: any, b: any, scene: Scene) => Value>} Functions */
 
-/** The operators, by their names in src/protocol/tree.rs. @type {Functions} */
+/** The operators, by their names in crates/protocol/src/tree.rs. @type {Functions} */
 const OPERATORS = {
   Equal: same,
   Unequal: (a, b) => !same(a, b),
@@ -92,7 +92,7 @@ const OPERATORS = {
   In: (a, b) => actual(a) && members(b).includes(a),
 };
 
-/** The functions, by their names in src/protocol/program.rs. @type {Functions} */
+/** The functions, by their names in crates/protocol/src/program.rs. @type {Functions} */
 export const FUNCTIONS = {
   Count: (a) => asked(a).length,
   Majority: (a) => (asked(a).length >> 1) + 1,
@@ -137,7 +137,7 @@ export function constantOf(scene, constant) {
 
 /**
  * Turns the parts of an expression into a function that computes it, by the names of `Expr` in
- * src/protocol/program.rs.
+ * crates/protocol/src/program.rs.
  * @type {Record<string, (parts: any) => Computation>}
  */
 export const EXPRESSIONS = {
@@ -365,8 +365,8 @@ const joined = (all) =>
     : `${all[0]}`;
 
 /**
- * A value in a sentence, formatted as in src/protocol/show.rs: actors of the same role share its
- * name, as in `acceptors 1 and 3`, and a dash in a list stands for nothing.
+ * A value in a sentence, formatted as in crates/protocol/src/show.rs: actors of the same role share
+ * its name, as in `acceptors 1 and 3`, and a dash in a list stands for nothing.
  * @type {(value: any) => string}
  */
 function spoken(value) {
@@ -402,7 +402,7 @@ export const text = (parts, frame, instead) =>
       expr ? attempt(() => spoken(value(expr, frame)), () => instead) : words)
     .join("");
 
-/** The text for a value that cannot be computed; the same as in src/protocol/show.rs. */
+/** The text for a value that cannot be computed; the same as in crates/protocol/src/show.rs. */
 export const MISSING = "—";
 
 /** A text as the picture shows it, with a dash for each `none`. @type {(text: string) => string} */
@@ -459,7 +459,7 @@ export function effect({ body }, frame) {
     const of = (/** @type {Expr} */ expr) => value(expr, inside);
 
     /**
-     * What each statement does, by the names of `Instruction` in src/protocol/program.rs.
+     * What each statement does, by the names of `Instruction` in crates/protocol/src/program.rs.
      * @type {Record<string, (parts: any) => void>}
      */
     const INSTRUCTIONS = {

@@ -1,6 +1,6 @@
 /**
  * Finds out whether a run has ended only because of a limit in its protocol, like
- * src/simulation/limit.rs.
+ * crates/simulation/src/limit.rs.
  *
  * @import { Scene, Timeline, Trigger } from "../types.js"
  */

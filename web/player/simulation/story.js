@@ -1,5 +1,5 @@
 /**
- * Turns events into sentences, like src/story/sentences.rs does for the demo.
+ * Turns events into sentences, like crates/story/src/sentences.rs does for the demo.
  *
  * @import { Envelope, Happening, Scene, Statement, Told, Verdict } from "../types.js"
  */

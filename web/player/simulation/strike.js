@@ -14,9 +14,9 @@ export const OPTIONAL = {
 const NEVER = { condition: { Value: { Truth: false } } };
 
 /**
- * A role without the lines with some labels, like src/protocol/ablation.rs: a register no longer
- * survives a crash, a rule never runs and no message waits for it, a guard always holds, and a
- * statement does nothing. Rules and registers keep their positions.
+ * A role without the lines with some labels, like crates/protocol/src/ablation.rs: a register no
+ * longer survives a crash, a rule never runs and no message waits for it, a guard always holds, and
+ * a statement does nothing. Rules and registers keep their positions.
  * @type {(role: Role, labels: number[]) => Role}
  */
 function lacking(role, labels) {
@@ -63,7 +63,7 @@ function actorsOf({ program, cast }) {
   program.roles.forEach(({ name, called, registers, rules, outside, plural }, role) => {
     const { one, many, names: own = [] } = called || { one: name, many: plural };
     for (let number = 1; number <= cast[role]; number++) {
-      // Like src/protocol/show.rs: if there is only one Alice, her name has no number.
+      // Like crates/protocol/src/show.rs: if there is only one Alice, her name has no number.
       const isUnique = called && cast[role] === 1;
       const numbered = isUnique ? one : `${one} ${number}`;
       const names = { name: own[number - 1] || numbered, plural: many };

@@ -1,7 +1,7 @@
 /**
- * Turns a seed and timed clicks into a run, like src/simulation/timeline.rs. There is one queue,
- * ordered by time in whole milliseconds and then by sequence number. This module uses no clock and
- * no random numbers.
+ * Turns a seed and timed clicks into a run, like crates/simulation/src/timeline.rs. There is one
+ * queue, ordered by time in whole milliseconds and then by sequence number. This module uses no
+ * clock and no random numbers.
  *
  * @import { Actor, Choice, Click, Due, Ending, Envelope, Happening, Moment, Pending, Scene,
  *   Trigger, Verdict, What } from "../types.js"
@@ -53,7 +53,7 @@ const stepOf = (next) => (next === "handle" ? next : "do");
 
 /**
  * A run, as far as it has been simulated. The methods have the names and the order of those in
- * src/simulation/timeline.rs.
+ * crates/simulation/src/timeline.rs.
  */
 export class Timeline {
   /** The time up to which it has been simulated. */

@@ -1,7 +1,7 @@
 /**
- * The state of all actors, and the steps that change it, like src/simulation/world.rs. A world is
- * never changed in place, so each event of a run can keep the one that it led to. The messages in
- * flight are stored in the run.
+ * The state of all actors, and the steps that change it, like crates/simulation/src/world.rs. A
+ * world is never changed in place, so each event of a run can keep the one that it led to. The
+ * messages in flight are stored in the run.
  *
  * @import { Actor, Choice, Envelope, Happening, Held, Rule, Scene, Trigger, Value, What,
  *   World } from "../types.js"

@@ -1,0 +1,778 @@
+//! Writes a change into a workbook of Excel.
+//!
+//! A workbook is an archive. Only the files that say something about the changed cells are written
+//! again; all others are copied as they are.
+
+use super::dependents::{self, Block, Formula};
+use super::formula::{COLUMNS_MAX, ROWS_MAX, cell_name};
+use super::shift::{self, Shift};
+use super::xml::{
+    Edits, attribute, children, edited, escaped, escaped_cell, without, without_attribute,
+};
+use super::{Change, Task, excel_table};
+use crate::package::{Package, is_forbidden};
+use crate::{apostrophe, excel, sheet};
+use diagnostic::{SheetCell, grouped};
+use roxmltree::{Document, Node};
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{Cursor, Write};
+use zip::ZipWriter;
+use zip::result::ZipResult;
+
+/// The order in which Excel calculates formulas. It makes this file again if there is none, but
+/// rejects one that names a cell without a formula.
+const ORDER: &str = "calcChain.xml";
+/// The maximum length of a cell in Excel, in UTF-16 code units.
+const CELL_LENGTH_MAX: usize = 32_767;
+/// The elements of a workbook that come right before `calcPr`, which Excel wants in its place.
+const BEFORE_CALCULATION: [&str; 4] = [
+    "sheets",
+    "functionGroups",
+    "externalReferences",
+    "definedNames",
+];
+
+/// How a cell is written.
+#[derive(Clone, Copy, PartialEq)]
+enum Kind {
+    /// As a number in a column for numbers, and otherwise as a text.
+    Fitting,
+    /// As a text.
+    Text,
+    /// As a text without the format of the cell, which may add words to it.
+    Plain,
+}
+
+/// The changed workbook; `None` if there is no way to write it.
+///
+/// # Errors
+///
+/// If only a spreadsheet can make this change.
+pub fn written(task: &Task<'_>) -> Result<Option<Vec<u8>>, String> {
+    for (_, text) in task.cells() {
+        check_text(&text)?;
+    }
+
+    for kind in [Kind::Fitting, Kind::Text, Kind::Plain] {
+        let Some(mut book) = Book::open(task.bytes) else {
+            return Ok(None);
+        };
+        let changed = book.change(task, kind)?;
+        let Some(written) = book.written().ok().filter(|written| task.is_done(written)) else {
+            continue;
+        };
+
+        let stale = Package::open(&written).and_then(|mut it| dependents::find(&mut it, changed));
+        let Ok(stale) = stale else { return Ok(None) };
+        if stale.is_empty() {
+            return Ok(Some(written));
+        }
+        check_formulas(task, &book.name, &stale)?;
+        book.drop_results(&stale);
+        return Ok(book.written().ok());
+    }
+    Ok(None)
+}
+
+/// Fails if Excel would have to repair a workbook with this text in a cell.
+fn check_text(text: &str) -> Result<(), String> {
+    if let Some(letter) = text.chars().find(|letter| is_forbidden(*letter)) {
+        let code = u32::from(letter);
+        return Err(format!(
+            "a workbook cannot hold the invisible character U+{code:04X}: remove it from the text"
+        ));
+    }
+
+    let length = stored(text).encode_utf16().count();
+    if length > CELL_LENGTH_MAX {
+        let [length, max] = [length, CELL_LENGTH_MAX].map(|it| grouped(it as u64));
+        return Err(format!(
+            "this text has {length} characters, and a cell of Excel holds {max}: shorten it, or \
+             split the slide"
+        ));
+    }
+    Ok(())
+}
+
+/// A text as its cell stores it. It is never taken for a formula there, so it only needs another
+/// apostrophe if reading would remove its own.
+fn stored(text: &str) -> std::borrow::Cow<'_, str> {
+    if text.starts_with('\'') {
+        apostrophe::protect(text)
+    } else {
+        text.into()
+    }
+}
+
+/// Fails if one of these formulas gives a setting or the name of a column. We cannot calculate it.
+/// A text without a result gets a warning, but an empty `hidden` would publish a slide.
+fn check_formulas(task: &Task<'_>, sheet: &str, stale: &[Formula]) -> Result<(), String> {
+    let header = place(task, task.table.start);
+    for (column, read) in (header.column + 1..).zip(&task.table.layout) {
+        let last = match read {
+            Some(read) if read.kind == "string" => header.row + 1,
+            Some(_) => ROWS_MAX,
+            None => continue,
+        };
+        let read = Block::new(sheet, header.row + 1..=last, column..=column);
+        if let Some(formula) = stale.iter().find(|it| it.results.overlaps(&read)) {
+            let name = cell_name(*formula.results.rows.start(), column);
+            return Err(format!(
+                "the formula in {name} depends on this cell, and only your spreadsheet can \
+                 calculate it: make this change there, or replace the formula by its result"
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// A cell with its new text. The row is counted from 1, the column from 0.
+struct NewCell {
+    row: u32,
+    column: u32,
+    text: String,
+    is_number: bool,
+}
+
+/// A workbook, some files of which will be written again.
+struct Book<'b> {
+    package: Package<'b>,
+    /// The name of the sheet with the slides, and of its file.
+    name: String,
+    path: String,
+    /// The new texts of files. Those without one are removed.
+    changed: BTreeMap<String, Option<String>>,
+}
+
+impl<'b> Book<'b> {
+    fn open(bytes: &'b [u8]) -> Option<Book<'b>> {
+        let sheets = excel::sheets(bytes, super::LANGUAGE).ok()?;
+        let name = sheet::chosen(&sheets)?.name.clone();
+        let mut package = Package::open(bytes).ok()?;
+        let nth = sheets.iter().position(|sheet| sheet.name == name)?;
+        let (_, path) = package.sheets().ok()?.into_iter().nth(nth)?;
+        Some(Book {
+            package,
+            name,
+            path,
+            changed: BTreeMap::new(),
+        })
+    }
+
+    /// The text of a file after the changes so far.
+    fn text(&mut self, path: &str) -> Option<String> {
+        match self.changed.get(path) {
+            Some(text) => text.clone(),
+            None => self.package.text(path).ok(),
+        }
+    }
+
+    fn set(&mut self, path: &str, text: String) {
+        self.changed.insert(path.to_string(), Some(text));
+    }
+
+    /// Changes a file, if it is there. One that stays the same keeps its bytes.
+    fn edit(&mut self, path: &str, change: impl FnOnce(&str) -> String) {
+        let Some(text) = self.text(path) else { return };
+        let new = change(&text);
+        if new != text {
+            self.set(path, new);
+        }
+    }
+
+    /// The same with the edits for its elements.
+    fn edit_xml(&mut self, path: &str, edits: impl FnOnce(&Document<'_>) -> Edits) {
+        self.edit(path, |text| {
+            let edits = Document::parse(text).map(|document| edits(&document));
+            edited(text, 0..text.len(), edits.unwrap_or_default())
+        });
+    }
+
+    /// The files of these kinds that belong to the sheet.
+    fn parts(&mut self, kinds: &[&str]) -> Vec<String> {
+        let links = self.package.relationships(&self.path).unwrap_or_default();
+        let links = links
+            .into_iter()
+            .filter(|it| kinds.contains(&it.kind.as_str()));
+        links.map(|link| link.path).collect()
+    }
+
+    /// Makes a change. Returns the cells whose values are different afterwards.
+    fn change(&mut self, task: &Task<'_>, kind: Kind) -> Result<Vec<Block>, String> {
+        let header = place(task, task.table.start);
+        let rows: Vec<u32> = task
+            .table
+            .rows
+            .iter()
+            .map(|row| place(task, row.start).row + 1)
+            .collect();
+
+        let (row, shift) = match task.change {
+            Change::Cell { row, .. } => (rows[*row], None),
+            Change::Unhide { row } => {
+                self.unhide(rows[*row]);
+                return Ok(Vec::new());
+            }
+            Change::Rename { .. } => (header.row + 1, None),
+            Change::Remove { row } => (rows[*row], Some(Shift::Remove(rows[*row]))),
+            Change::Move { row, to } => {
+                let (from, to) = (rows[*row], rows[*to]);
+                (from, Some(Shift::Move { from, to }))
+            }
+            Change::Insert { at, .. } => {
+                let last = rows.last().copied().unwrap_or(header.row + 1);
+                match rows.get(*at) {
+                    Some(new) => (*new, Some(Shift::Insert(*new))),
+                    None => (last + 1, Some(Shift::Append(last + 1))),
+                }
+            }
+        };
+        let mut changed = Vec::new();
+        if let Some(shift) = shift {
+            self.shift(shift)?;
+            changed.push(Block::new(&self.name, 1..=ROWS_MAX, 1..=COLUMNS_MAX));
+        }
+
+        let mut cells = Vec::new();
+        for (nth, text) in task.header() {
+            let cell = new_cell(header.row + 1, header, nth, text, false);
+            self.name_column(task, nth, &cell);
+            cells.push(cell);
+        }
+        for (nth, text) in task.cells() {
+            let is_number = kind == Kind::Fitting
+                && task.kind(&task.after.columns[nth]) != "string"
+                && text.parse::<f64>().is_ok_and(f64::is_finite);
+            cells.push(new_cell(row, header, nth, text, is_number));
+        }
+        self.write(&cells, kind)?;
+
+        for NewCell { row, column, .. } in cells {
+            changed.push(Block::new(&self.name, row..=row, column + 1..=column + 1));
+        }
+        Ok(changed)
+    }
+
+    /// Shows a row that is hidden, filtered, or has no height.
+    fn unhide(&mut self, number: u32) {
+        self.edit_xml(&self.path.clone(), |document| {
+            let mut edits = Edits::new();
+            for (_, row) in excel::rows(document).iter().filter(|it| it.0 == number) {
+                edits.extend(without_attribute(*row, "hidden"));
+                if row.attribute("ht").and_then(|it| it.parse().ok()) == Some(0.0) {
+                    edits.extend(without_attribute(*row, "ht"));
+                    edits.extend(without_attribute(*row, "customHeight"));
+                }
+            }
+            edits
+        });
+    }
+
+    /// Gives the rows of the sheet other numbers.
+    fn shift(&mut self, shift: Shift) -> Result<(), String> {
+        let sheet = self.text(&self.path.clone()).unwrap_or_default();
+        if has_formulas(&sheet) || self.is_calculated_with() {
+            return Err(
+                "formulas refer to these rows, so only your spreadsheet can move them: \
+                        do it there, or replace the formulas by their results"
+                    .to_string(),
+            );
+        }
+        let name = self.name.clone();
+        self.set(&self.path.clone(), shift::sheet(&sheet, &name, shift)?);
+
+        for path in self.parts(&["vmlDrawing"]) {
+            self.edit(&path, |text| shift::boxes(text, shift));
+        }
+        for path in self.parts(&["comments", "threadedComment", "table"]) {
+            self.edit(&path, |text| shift::part(text, &name, shift));
+        }
+
+        let charts = self
+            .package
+            .paths()
+            .filter(|it| it.contains("charts/chart"));
+        let mut others: Vec<String> = charts.collect();
+        others.extend(self.package.workbook());
+        for path in others {
+            self.edit(&path, |text| shift::other(text, &name, shift));
+        }
+        Ok(())
+    }
+
+    /// Whether a formula of another sheet refers to this one.
+    fn is_calculated_with(&mut self) -> bool {
+        let name = escaped(&self.name);
+        let mut sheets = self.package.sheets().unwrap_or_default();
+        sheets.retain(|(_, path)| *path != self.path);
+        sheets.iter().any(|(_, path)| {
+            let text = self.package.text(path).unwrap_or_default();
+            text.contains(&format!("{name}!")) || text.contains(&format!("{name}'!"))
+        })
+    }
+
+    /// Tells the tables of Excel that the `nth` cell of the header has changed, or is new.
+    fn name_column(&mut self, task: &Task<'_>, nth: usize, new: &NewCell) {
+        let cells = task.table.written(task.table.start);
+        let mut paths = self.parts(&["table"]);
+        if let Some(old) = cells.get(nth).map(|it| it.text(&task.table.source.text)) {
+            for path in paths {
+                self.edit(&path, |text| {
+                    excel_table::rename_column(text, old, &new.text)
+                });
+            }
+            return;
+        }
+
+        paths.push(self.path.clone());
+        for path in paths {
+            self.edit(&path, |text| {
+                excel_table::add_column(text, new.row, new.column + 1, &new.text)
+            });
+        }
+    }
+
+    /// Removes the stored results of formulas, and asks Excel to calculate them when it opens the
+    /// workbook. LibreOffice does that for every formula without a result.
+    fn drop_results(&mut self, stale: &[Formula]) {
+        let paths: BTreeSet<&String> = stale.iter().map(|formula| &formula.path).collect();
+        for path in paths {
+            let formulas = stale.iter().filter(|formula| formula.path == *path);
+            let places: BTreeSet<(u32, u32)> = formulas
+                .map(|it| (*it.results.rows.start(), *it.results.columns.start()))
+                .collect();
+
+            self.edit_xml(path, |document| {
+                let mut edits = Edits::new();
+                for (number, row) in excel::rows(document) {
+                    let cells = shift::cells(row).into_iter();
+                    for (_, cell) in cells.filter(|it| places.contains(&(number, it.0 + 1))) {
+                        edits.extend(children(cell, "v").map(|it| (it.range(), String::new())));
+                        edits.extend(without_attribute(cell, "t"));
+                    }
+                }
+                edits
+            });
+        }
+
+        if let Ok(path) = self.package.workbook() {
+            self.edit_xml(&path, |book| calculate_on_load(book).into_iter().collect());
+        }
+    }
+
+    /// Writes cells into rows that are there.
+    fn write(&mut self, cells: &[NewCell], kind: Kind) -> Result<(), String> {
+        let text = self.text(&self.path.clone()).unwrap_or_default();
+        let Ok(document) = Document::parse(&text) else {
+            return Ok(());
+        };
+        let sheet = SheetText {
+            text: &text,
+            rows: excel::rows(&document),
+        };
+
+        let mut edits = Edits::new();
+        let mut has_formula = false;
+        // Excel notes how far a row goes. It can do without that.
+        let rows = sheet
+            .rows
+            .iter()
+            .filter(|row| cells.iter().any(|cell| cell.row == row.0));
+        let ends = rows.filter_map(|row| row.1.attribute_node("spans"));
+        edits.extend(ends.map(|end| (end.range(), String::new())));
+
+        for cell in cells {
+            if let Some(formula) = sheet.formula(cell) {
+                if formula
+                    .attribute("ref")
+                    .is_some_and(|cells| cells.contains(':'))
+                {
+                    return Err(
+                        "other cells get their texts from the formula in this one: change \
+                                it in your spreadsheet"
+                            .to_string(),
+                    );
+                }
+                has_formula = true;
+            }
+            edits.extend(sheet.edit(cell, kind));
+        }
+
+        self.set(&self.path.clone(), edited(&text, 0..text.len(), edits));
+        if has_formula {
+            self.forget_order();
+        }
+        Ok(())
+    }
+
+    /// Removes the file with the order of formulas, and what says that it is there.
+    fn forget_order(&mut self) {
+        self.changed.insert(format!("xl/{ORDER}"), None);
+        for path in ["[Content_Types].xml", "xl/_rels/workbook.xml.rels"] {
+            self.edit_xml(path, |document| {
+                let elements = document.descendants().filter(|node| {
+                    let mut attributes = node.attributes();
+                    attributes.any(|attribute| attribute.value().ends_with(ORDER))
+                });
+                without(&elements.collect::<Vec<_>>())
+            });
+        }
+    }
+
+    fn written(&mut self) -> ZipResult<Vec<u8>> {
+        let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+        for nth in 0..self.package.archive.len() {
+            let file = self.package.archive.by_index_raw(nth)?;
+            let path = file.name()?.into_owned();
+            match self.changed.get(&path) {
+                None => archive.raw_copy_file(file)?,
+                Some(None) => {}
+                Some(Some(text)) => {
+                    archive.start_file(path, file.options())?;
+                    archive.write_all(text.as_bytes())?;
+                }
+            }
+        }
+        Ok(archive.finish()?.into_inner())
+    }
+}
+
+/// Whether a cell of a sheet has a formula.
+fn has_formulas(sheet: &str) -> bool {
+    Document::parse(sheet).is_ok_and(|document| {
+        let rows = excel::rows(&document).into_iter();
+        let mut cells = rows.flat_map(|(_, row)| children(row, "c"));
+        cells.any(|cell| children(cell, "f").next().is_some())
+    })
+}
+
+/// The edit after which Excel calculates all formulas when it opens a workbook.
+fn calculate_on_load(book: &Document<'_>) -> Option<(std::ops::Range<usize>, String)> {
+    let (text, root) = (book.input_text(), book.root_element());
+    if let Some(settings) = children(root, "calcPr").next() {
+        let end = settings.range().start + 1 + shift::name(text, settings).len();
+        let added = (end..end, " fullCalcOnLoad=\"1\"".to_string());
+        return attribute(settings, "fullCalcOnLoad", "1").or(Some(added));
+    }
+
+    let mut parts = root.children();
+    let before = parts.rfind(|it| BEFORE_CALCULATION.contains(&it.tag_name().name()))?;
+    let prefix = shift::name(text, root).strip_suffix("workbook")?;
+    let end = before.range().end;
+    Some((end..end, format!("<{prefix}calcPr fullCalcOnLoad=\"1\"/>")))
+}
+
+/// The first cell of the row that begins at `start`.
+fn place<'t>(task: &Task<'t>, start: usize) -> &'t SheetCell {
+    let cells = &task.table.source.cells;
+    &cells[cells.partition_point(|cell| cell.start < start)]
+}
+
+fn new_cell(row: u32, header: &SheetCell, nth: usize, text: String, is_number: bool) -> NewCell {
+    NewCell {
+        row,
+        column: header.column + u32::try_from(nth).expect("a sheet has fewer columns"),
+        text,
+        is_number,
+    }
+}
+
+/// The text of a sheet, with its rows.
+struct SheetText<'a, 'i> {
+    text: &'a str,
+    rows: Vec<(u32, Node<'a, 'i>)>,
+}
+
+impl<'a, 'i> SheetText<'a, 'i> {
+    fn row(&self, number: u32) -> Option<Node<'a, 'i>> {
+        self.rows
+            .iter()
+            .find(|row| row.0 == number)
+            .map(|row| row.1)
+    }
+
+    /// The element of a cell, if there is one.
+    fn element(&self, row: u32, column: u32) -> Option<Node<'a, 'i>> {
+        shift::cells(self.row(row)?)
+            .into_iter()
+            .find(|cell| cell.0 == column)
+            .map(|cell| cell.1)
+    }
+
+    /// The formula that a new text replaces.
+    fn formula(&self, cell: &NewCell) -> Option<Node<'a, 'i>> {
+        children(self.element(cell.row, cell.column)?, "f").next()
+    }
+
+    /// Writes a cell in its place, or into its row.
+    fn edit(&self, cell: &NewCell, kind: Kind) -> Option<(std::ops::Range<usize>, String)> {
+        let row = self.row(cell.row)?;
+        let written = self.written(cell, row, kind);
+        if let Some(old) = self.element(cell.row, cell.column) {
+            return Some((old.range(), written));
+        }
+
+        let cells = shift::cells(row);
+        let next = cells.iter().find(|other| other.0 > cell.column);
+        let end = row.range().start + self.text[row.range()].rfind("</")?;
+        let at = next.map_or(end, |next| next.1.range().start);
+        (!cell.text.is_empty()).then_some((at..at, written))
+    }
+
+    /// The element of a cell with its new text.
+    fn written(&self, cell: &NewCell, row: Node<'_, '_>, kind: Kind) -> String {
+        let prefix = shift::name(self.text, row)
+            .strip_suffix("row")
+            .unwrap_or_default();
+        let name = cell_name(cell.row, cell.column + 1);
+        let style = self.style(cell).filter(|_| kind != Kind::Plain);
+        let style = style.map_or(String::new(), |style| format!(" s=\"{style}\""));
+
+        let start = format!("<{prefix}c r=\"{name}\"{style}");
+        let text = escaped_cell(&stored(&cell.text));
+        if text.is_empty() {
+            format!("{start}/>")
+        } else if cell.is_number {
+            format!("{start}><{prefix}v>{text}</{prefix}v></{prefix}c>")
+        } else {
+            format!(
+                "{start} t=\"inlineStr\"><{prefix}is><{prefix}t xml:space=\"preserve\">{text}\
+                 </{prefix}t></{prefix}is></{prefix}c>"
+            )
+        }
+    }
+
+    /// The format of a cell. A new one has that of the cell above or below it, or of the one before
+    /// it.
+    fn style(&self, cell: &NewCell) -> Option<&'a str> {
+        if let Some(own) = self.element(cell.row, cell.column) {
+            return own.attribute("s");
+        }
+
+        // The header may have another format than the rows.
+        let header = self.rows.first()?.0;
+        let mut rows = self
+            .rows
+            .iter()
+            .filter(|row| row.0 != header && cell.row != header);
+        let nearby = rows.find_map(|row| self.element(row.0, cell.column));
+        nearby
+            .or_else(|| self.element(cell.row, cell.column.checked_sub(1)?))?
+            .attribute("s")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::change::tests::{
+        COLUMNS, cell, change_and_undo, content, insert, next, random_text, rename,
+    };
+    use crate::change::{Change, changed};
+    use crate::package::Package;
+    use std::io::{Cursor, Write};
+    use zip::ZipWriter;
+    use zip::write::SimpleFileOptions;
+
+    const SAVED: [&[u8]; 2] = [
+        include_bytes!("../../../../tests/spreadsheets/libreoffice.xlsx"),
+        include_bytes!("../../../../tests/spreadsheets/openpyxl.xlsx"),
+    ];
+
+    #[test]
+    fn undone_changes_lead_back_to_the_same_cells() {
+        let letters = [
+            "a", "b c", "<&>\"'", "é", " ", "\n", "1", "=", "'", "_x0041", "_x000D_",
+        ];
+        let seed = &mut 1;
+        for nth in 0..20 {
+            let mut file = SAVED[nth % 2].to_vec();
+            for row in 0..next(seed, 3) {
+                let text = format!("a{}", random_text(seed, &letters));
+                let change = insert(row, &[("title", &text)]);
+                file = changed("a.xlsx", &file, &COLUMNS, &change).expect("it fits");
+            }
+
+            change_and_undo(seed, "a.xlsx", file, &letters, |undone, before| {
+                assert_eq!(content("a.xlsx", undone), content("a.xlsx", before));
+            });
+        }
+    }
+
+    /// A workbook with these rows, and what its file has below them.
+    fn workbook(rows: &str, below: &str) -> Vec<u8> {
+        const MAIN: &str = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
+        const OFFICE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+        const PACKAGE: &str = "http://schemas.openxmlformats.org/package/2006/relationships";
+
+        let header = ["title", "subtitle", "hidden"].into_iter().zip('A'..);
+        let header = header.map(|(name, column)| {
+            format!("<c r='{column}1' t='inlineStr'><is><t>{name}</t></is></c>")
+        });
+        let header: String = header.collect();
+        let links = |links: &[(&str, &str)]| {
+            let links = links.iter().map(|(kind, target)| {
+                format!("<Relationship Id='{kind}' Type='{OFFICE}/{kind}' Target='{target}'/>")
+            });
+            let links: String = links.collect();
+            format!("<Relationships xmlns='{PACKAGE}'>{links}</Relationships>")
+        };
+
+        let files = [
+            (
+                "_rels/.rels",
+                links(&[("officeDocument", "xl/workbook.xml")]),
+            ),
+            (
+                "[Content_Types].xml",
+                "<Types><Default/><Override PartName='/xl/calcChain.xml'/></Types>".to_string(),
+            ),
+            (
+                "xl/workbook.xml",
+                format!(
+                    "<workbook xmlns='{MAIN}' xmlns:r='{OFFICE}'><sheets><sheet name='One' \
+                     sheetId='1' r:id='worksheet'/></sheets></workbook>"
+                ),
+            ),
+            (
+                "xl/_rels/workbook.xml.rels",
+                links(&[
+                    ("worksheet", "worksheets/one.xml"),
+                    ("calcChain", "calcChain.xml"),
+                ]),
+            ),
+            ("xl/calcChain.xml", "<calcChain/>".to_string()),
+            (
+                "xl/worksheets/one.xml",
+                format!(
+                    "<worksheet xmlns='{MAIN}'><sheetData><row r='1'>{header}</row>{rows}\
+                     </sheetData>{below}</worksheet>"
+                ),
+            ),
+            (
+                "xl/worksheets/_rels/one.xml.rels",
+                links(&[
+                    ("comments", "../comments1.xml"),
+                    ("table", "/xl/tables/one.xml"),
+                ]),
+            ),
+            (
+                "xl/comments1.xml",
+                "<comments><commentList><comment ref='A3'/></commentList></comments>".to_string(),
+            ),
+            (
+                "xl/tables/one.xml",
+                "<table ref='A1:C4'><tableColumn name='hidden'/></table>".to_string(),
+            ),
+        ];
+
+        let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+        for (name, text) in files {
+            let options = SimpleFileOptions::default();
+            archive.start_file(name, options).expect("there is space");
+            archive.write_all(text.as_bytes()).expect("there is space");
+        }
+        archive.finish().expect("there is space").into_inner()
+    }
+
+    fn row(number: u32, title: &str) -> String {
+        format!("<row r='{number}' ht='9'><c r='A{number}' s='0' t='str'><v>{title}</v></c></row>")
+    }
+
+    /// The text of a file after a change; empty if it is gone.
+    fn after(file: &[u8], change: &Change, path: &str) -> String {
+        let changed = changed("a.xlsx", file, &COLUMNS, change).expect("it can be changed");
+        let mut package = Package::open(&changed).expect("it is an archive");
+        package.text(path).unwrap_or_default()
+    }
+
+    #[test]
+    fn a_new_text_has_the_format_of_its_cell() {
+        let file = workbook(&(row(2, "a") + &row(3, "b")), "");
+        for (change, expected) in [
+            (
+                cell(0, "title", "<x> "),
+                "<c r=\"A2\" s=\"0\" t=\"inlineStr\"><is><t xml:space=\"preserve\">&lt;x&gt; </t></is></c>",
+            ),
+            (
+                cell(1, "hidden", "1"),
+                "</v></c><c r=\"C3\"><v>1</v></c></row>",
+            ),
+            (
+                insert(1, &[("title", "x")]),
+                "<row r=\"3\"><c r=\"A3\" s=\"0\" t=\"inlineStr\"><is><t xml:space=\"preserve\">x</t></is></c></row>",
+            ),
+            (
+                cell(0, "notes", "x"),
+                "<t xml:space=\"preserve\">notes</t></is></c></row>",
+            ),
+        ] {
+            let sheet = after(&file, &change, "xl/worksheets/one.xml");
+            assert!(sheet.contains(expected), "{change:?} {sheet}");
+        }
+    }
+
+    #[test]
+    fn what_belongs_to_a_row_moves_with_it() {
+        let below = "<mergeCells><mergeCell ref='B3:C3'/></mergeCells><hyperlinks>\
+            <hyperlink ref='A2'/><hyperlink ref='A3'/></hyperlinks><filter sqref='A1:C4 A3'/>";
+        let file = workbook(&(row(2, "a") + &row(3, "b") + &row(4, "c")), below);
+
+        for (change, sheet, notes, table) in [
+            (
+                Change::Move { row: 1, to: 0 },
+                row(2, "b")
+                    + &row(3, "a")
+                    + &row(4, "c")
+                    + "</sheetData>"
+                    + &below
+                        .replace("A2", "A0")
+                        .replace('3', "2")
+                        .replace("A0", "A3"),
+                "'A2'",
+                "A1:C4",
+            ),
+            (
+                Change::Remove { row: 1 },
+                row(2, "a")
+                    + &row(3, "c")
+                    + "</sheetData><hyperlinks><hyperlink ref='A2'/>\
+                    </hyperlinks><filter sqref='A1:C3'/>",
+                "<commentList></commentList>",
+                "A1:C3",
+            ),
+        ] {
+            let expected = |path, text: &str| {
+                let after = after(&file, &change, path);
+                assert!(after.contains(text), "{change:?} {text} {after}");
+            };
+            expected("xl/worksheets/one.xml", &sheet);
+            expected("xl/comments1.xml", notes);
+            expected("xl/tables/one.xml", table);
+        }
+
+        let table = after(&file, &rename("hidden", "shown"), "xl/tables/one.xml");
+        assert!(table.contains("'shown'"), "{table}");
+    }
+
+    #[test]
+    fn a_text_takes_the_place_of_a_formula() {
+        let formula = |about| {
+            let row = row(2, "a").replace("<v>", &format!("<f{about}>1</f><v>"));
+            workbook(&(row + &self::row(3, "b")), "")
+        };
+        let change = cell(0, "title", "x");
+        let file = formula("");
+        assert_eq!(after(&file, &change, "xl/calcChain.xml"), "");
+        assert_eq!(
+            after(&file, &change, "[Content_Types].xml"),
+            "<Types><Default/></Types>"
+        );
+        assert!(!after(&file, &change, "xl/_rels/workbook.xml.rels").contains("calcChain"));
+
+        for (about, change) in [("", Change::Remove { row: 1 }), (" ref=\"A2:A3\"", change)] {
+            let error = changed("a.xlsx", &formula(about), &COLUMNS, &change);
+            let error = error.expect_err("only a spreadsheet can do this");
+            assert!(error.contains("your spreadsheet"), "{error}");
+        }
+    }
+}
