@@ -36,12 +36,13 @@ pub mod archive;
 pub mod cli;
 pub mod deck;
 pub mod draw;
-pub mod editor;
 pub mod page;
 pub mod scene;
 pub mod site;
+pub mod studio;
 pub mod trace;
 pub mod verify;
+pub mod workspace;
 
 // The lower layers are packages of their own, so that changes above them compile quickly.
 pub use {checker, diagnostic, protocol, simulation, story, table, tla, words};

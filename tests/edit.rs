@@ -12,10 +12,10 @@ use std::net::TcpStream;
 use std::ops::ControlFlow;
 use std::path::Path;
 use synod::diagnostic::{Diagnostics, report};
-use synod::editor::edits::{Edits, FileChange};
-use synod::editor::slides::{Kept, keep};
 use synod::simulation::chance::Stream;
 use synod::site::{self, Inputs};
+use synod::workspace::api::{Edits, FileChange};
+use synod::workspace::edit::slides::{Kept, keep};
 
 impl Watched {
     /// The response to a request with these headers and this body.

@@ -18,8 +18,8 @@ use std::io::BufReader;
 use std::process::{Child, ChildStdin, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
-use synod::editor::answer::{OpenFile, answer};
 use synod::simulation::chance::Stream;
+use synod::workspace::ide::handlers::{OpenFile, answer};
 use tempfile::TempDir;
 use url::Url;
 

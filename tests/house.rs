@@ -9,7 +9,7 @@ use std::process::Command;
 const FLOORS: [(&str, u8); 19] = [
     ("cli", 9),
     ("studio", 9),
-    ("editor", 8),
+    ("workspace", 8),
     ("site", 7),
     ("archive", 7),
     ("page", 6),

@@ -6,7 +6,6 @@ use crate::page::deck_in;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use synod::diagnostic::Source;
-use synod::editor::meaning::{Meaning, read};
 use synod::protocol::claim::ClaimKind;
 use synod::protocol::conditions;
 use synod::protocol::program::Claim;
@@ -17,6 +16,7 @@ use synod::scene::verdict::decides;
 use synod::simulation::chance::Stream;
 use synod::simulation::claims::holds_in;
 use synod::simulation::world::World;
+use synod::workspace::edit::claims::{Meaning, read};
 
 /// The number of moments in which conditions are compared, of each kind.
 const MOMENTS: usize = 100;

@@ -1,5 +1,5 @@
-//! Makes a lesson like the page for browsers does: its files are in memory, and so is everything that
-//! comes out.
+//! Makes a lesson like the page for browsers does: its files are in memory, and so is everything
+//! that comes out.
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -10,9 +10,9 @@ use std::ops::ControlFlow;
 use std::path::Path;
 use synod::archive::{self, Files};
 use synod::diagnostic::Diagnostics;
-use synod::editor::studio::Studio;
 use synod::page::policy::Code;
 use synod::site::{self, Folder, Inputs};
+use synod::studio::Studio;
 
 /// What the program answers, and the files that belong to it.
 fn ask(studio: &mut Studio, question: &Value, files: Files) -> (Value, Files) {

@@ -6,8 +6,8 @@ use crate::spreadsheets::{packed, row, saved_as, workbook};
 use serde_json::{Value, json};
 use std::fs;
 use std::io::{Cursor, Read};
-use synod::editor::edits::{Edits, FileChange};
 use synod::site::Inputs;
+use synod::workspace::api::{Edits, FileChange};
 use tempfile::TempDir;
 use zip::ZipArchive;
 

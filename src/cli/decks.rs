@@ -10,10 +10,10 @@ use crate::cli::{
 };
 use crate::deck::{image, photo};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, counted};
-use crate::editor::studio::all_files;
 use crate::page::context::Card;
 use crate::page::series::{SOURCES, STUDIO, Series, copied};
 use crate::site::{self, Extras, Folder, Inputs, Site};
+use crate::studio::all_files;
 use crate::table::sheet;
 use crate::words;
 use percent_encoding::percent_decode_str;

@@ -2,7 +2,7 @@
 
 use crate::cli::Failure;
 use crate::cli::disk::{self, failure};
-use crate::editor::starter::{Lesson, files};
+use crate::workspace::starter::{Lesson, files};
 use std::fs;
 use std::path::Path;
 

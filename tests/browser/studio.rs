@@ -15,8 +15,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use synod::archive::{self, Files};
 use synod::diagnostic::Diagnostics;
-use synod::editor::starter;
 use synod::site::{self, Folder, Inputs};
+use synod::workspace::starter;
 
 /// Where the studio is on its website. The addresses of lessons contain `/deck/`, too.
 const FOLDER: &str = "/my/deck/studio/";

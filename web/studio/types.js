@@ -1,5 +1,5 @@
 /**
- * The types of what the studio tells the program (`src/editor/studio.rs`), and what it keeps.
+ * The types of what the studio tells the program (`src/studio/mod.rs`), and what it keeps.
  *
  * @typedef {Record<string, Uint8Array<ArrayBuffer>>} Files files by their path
  *

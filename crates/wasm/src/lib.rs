@@ -1,5 +1,5 @@
 //! Synod as a program for web pages. Turns the questions of a page into answers; see
-//! [`synod::editor::studio`].
+//! [`synod::studio`].
 //!
 //! A page writes its message into the memory of the program, and reads the answer there. A message
 //! is JSON and files: the length of the JSON in four bytes, the JSON, and the contents of the files
@@ -10,8 +10,8 @@ use std::cell::RefCell;
 use std::ops::ControlFlow;
 use std::panic;
 use synod::archive::Files;
-use synod::editor::studio::Studio;
 use synod::site::Progress;
+use synod::studio::Studio;
 use synod::verify::session::News;
 
 thread_local! {

@@ -10,7 +10,7 @@ use crate::cli::Failure;
 use crate::cli::arguments::Options;
 use crate::cli::lsp::check::Checker;
 use crate::cli::lsp::open::{DeckFile, OpenFiles};
-use crate::editor::answer::{OpenFile, RENAME, abilities, answer, watchers};
+use crate::workspace::ide::handlers::{OpenFile, RENAME, abilities, answer, watchers};
 use lsp_server::{Connection, ErrorCode, Message, Request, Response};
 use serde_json::Value;
 use std::panic::{AssertUnwindSafe, catch_unwind};

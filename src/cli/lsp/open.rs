@@ -3,8 +3,8 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::{Failure, files};
-use crate::editor::position::Span;
 use crate::site::Inputs;
+use crate::workspace::ide::position::Span;
 use serde::Deserialize;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};

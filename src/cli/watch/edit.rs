@@ -5,8 +5,8 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::{Failure, disk};
-use crate::editor::change::Refusal;
-use crate::editor::edits::FileChange;
+use crate::workspace::api::FileChange;
+use crate::workspace::edit::change::Refusal;
 use serde_json::Value;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};

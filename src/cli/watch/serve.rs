@@ -3,7 +3,7 @@
 use crate::cli::Failure;
 use crate::cli::watch::changes::Wake;
 use crate::cli::watch::edit::Question;
-use crate::editor::live::{self, LiveDeck, SCRIPTS};
+use crate::workspace::live::{self, LiveDeck, SCRIPTS};
 use axum::Router;
 use axum::body::to_bytes;
 use axum::extract::{Request, State};

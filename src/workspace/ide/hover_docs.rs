@@ -2,8 +2,8 @@
 
 use crate::protocol;
 
-const SCENES: &str = include_str!("../../docs/scenes.md");
-const DECKS: &str = include_str!("../../docs/decks.md");
+const SCENES: &str = include_str!("../../../docs/scenes.md");
+const DECKS: &str = include_str!("../../../docs/decks.md");
 
 /// What the manual says about a word of `file`, in Markdown.
 pub fn meaning(file: &str, word: &str) -> Option<String> {

@@ -3,15 +3,15 @@
 use crate::deck::image;
 use crate::deck::slides::{self, WrittenSlide};
 use crate::diagnostic::{Diagnostics, Source};
-use crate::editor::change::{Changed, Refusal, apply, checked, source};
-use crate::editor::nearby::{SCENES, text};
-use crate::editor::story;
 use crate::site::Inputs;
 use crate::site::content;
 use crate::table::change::{Change, changed};
 use crate::table::strings::{
     CopiedTable, Edit, KeyValue, KeyedString, strings, with_copy, with_key,
 };
+use crate::workspace::edit::change::{Changed, Refusal, apply, checked, source};
+use crate::workspace::edit::story;
+use crate::workspace::slice::{SCENES, text};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 

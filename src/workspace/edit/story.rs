@@ -1,9 +1,6 @@
 //! Turns a run that an author has played on a page into the story of its slide.
 
 use crate::diagnostic::Diagnostics;
-use crate::editor::change::{Changed, Refusal, checked, in_texts, with_keys};
-use crate::editor::nearby::SCENES;
-use crate::editor::search::proven;
 use crate::protocol::evaluate::Registers;
 use crate::scene::Scene;
 use crate::scene::lines::{self, Edit, Sentence};
@@ -17,6 +14,9 @@ use crate::story::record::{Unwritten, Wording};
 use crate::story::sentences::sentence;
 use crate::table::strings::{KeyValue, strings};
 use crate::verify::Searches;
+use crate::workspace::edit::change::{Changed, Refusal, checked, in_texts, with_keys};
+use crate::workspace::edit::model_check::proven;
+use crate::workspace::slice::SCENES;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;

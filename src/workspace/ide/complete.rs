@@ -5,8 +5,6 @@
 //! is complete, so there we offer the names that its place can see.
 
 use crate::diagnostic::{Diagnostics, Place, Source};
-use crate::editor::nearby::{block, near, text};
-use crate::editor::position::word;
 use crate::protocol;
 use crate::protocol::analysis::names::FUNCTIONS;
 use crate::protocol::analysis::uses::Use;
@@ -15,6 +13,8 @@ use crate::protocol::token::{Token, tokens};
 use crate::protocol::tree::STATEMENTS;
 use crate::protocol::words::{AT_MARGIN, KEYWORDS, PLAIN};
 use crate::site::{self, Inputs};
+use crate::workspace::ide::position::word;
+use crate::workspace::slice::{block, near, text};
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 use std::sync::Arc;

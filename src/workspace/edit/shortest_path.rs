@@ -1,11 +1,5 @@
 //! Finds a shortest way for readers to get to a moment, and says how to forbid each step of it.
 
-use crate::editor::change::{Refusal, with_keys};
-use crate::editor::meaning::{Meaning, with_claim};
-use crate::editor::nearby::SCENES;
-use crate::editor::readings::{Reading, readings};
-use crate::editor::search::search;
-use crate::editor::story::{content, nothing, on_page};
 use crate::protocol::program::RegisterId;
 use crate::protocol::show;
 use crate::scene::play::Play;
@@ -15,6 +9,12 @@ use crate::site::Inputs;
 use crate::story::record::phrase;
 use crate::story::sentences::sentence;
 use crate::table::strings::KeyValue;
+use crate::workspace::edit::change::{Refusal, with_keys};
+use crate::workspace::edit::claims::{Meaning, with_claim};
+use crate::workspace::edit::model_check::search;
+use crate::workspace::edit::story::{content, nothing, on_page};
+use crate::workspace::edit::suggest::{Reading, readings};
+use crate::workspace::slice::SCENES;
 use serde::{Deserialize, Serialize};
 
 /// A moment to which readers should get.

@@ -1,12 +1,12 @@
 //! Turns what an author asks about a run into the question of its slide.
 
-use crate::editor::change::{Changed, Refusal, checked, with_keys, written_at};
-use crate::editor::nearby::SCENES;
-use crate::editor::story::{Recorded, content, nothing, on_page, tell};
-use crate::editor::texts::{Spot, texts};
 use crate::scene::record::linked;
 use crate::site::Inputs;
 use crate::table::strings::KeyValue;
+use crate::workspace::edit::change::{Changed, Refusal, checked, with_keys, written_at};
+use crate::workspace::edit::story::{Recorded, content, nothing, on_page, tell};
+use crate::workspace::edit::texts::{Spot, texts};
+use crate::workspace::slice::SCENES;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

@@ -1,12 +1,12 @@
 //! Searches a scene and its protocol while an author waits.
 
 use crate::diagnostic::{Diagnostics, Severity};
-use crate::editor::change::{Changed, Refusal, mistake};
-use crate::editor::nearby::{SCENES, all_scenes, near, text};
 use crate::scene::Scene;
 use crate::site::{self, Inputs, Progress};
 use crate::verify::Searches;
 use crate::verify::session::News;
+use crate::workspace::edit::change::{Changed, Refusal, mistake};
+use crate::workspace::slice::{SCENES, all_scenes, near, text};
 use std::ops::ControlFlow;
 
 /// The maximum number of states in one search. More take longer than an author wants to wait.

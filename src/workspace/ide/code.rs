@@ -2,10 +2,10 @@
 //! any other editor, about a text that is not saved yet.
 
 use crate::diagnostic::Diagnostics;
-use crate::editor::answer::{OpenFile, answer};
-use crate::editor::report::by_file;
 use crate::site::{self, Inputs};
 use crate::verify::Searches;
+use crate::workspace::ide::diagnostics::by_file;
+use crate::workspace::ide::handlers::{OpenFile, answer};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::ops::ControlFlow;

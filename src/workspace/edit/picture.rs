@@ -2,14 +2,14 @@
 //! what readers may do to them. A decision is another value of a key, written where it belongs.
 
 use crate::draw::look;
-use crate::editor::change::{Changed, Refusal, checked, with_keys};
-use crate::editor::nearby::{SCENES, text};
-use crate::editor::search::proven;
-use crate::editor::story::{content, nothing, on_page};
 use crate::scene::Scene;
 use crate::simulation::fault::FAULTS;
 use crate::site::Inputs;
 use crate::table::strings::{KeyValue, strings};
+use crate::workspace::edit::change::{Changed, Refusal, checked, with_keys};
+use crate::workspace::edit::model_check::proven;
+use crate::workspace::edit::story::{content, nothing, on_page};
+use crate::workspace::slice::{SCENES, text};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -1,13 +1,6 @@
 //! Turns values that an author has pointed at into claims of a protocol.
 
 use crate::diagnostic::{Diagnostics, Place, Source};
-use crate::editor::change::{Changed, Refusal, checked, in_text, source, with_keys};
-use crate::editor::nearby::SCENES;
-use crate::editor::readings::{self, Reading, Readings};
-use crate::editor::search::proven;
-use crate::editor::slides::{append_scene, insert_slide};
-use crate::editor::story::{content, nothing, on_page};
-use crate::editor::texts::file_in;
 use crate::protocol;
 use crate::protocol::program::{Claim, Program, RegisterId};
 use crate::protocol::show;
@@ -19,6 +12,13 @@ use crate::simulation::world::World;
 use crate::site::Inputs;
 use crate::table::strings::{KeyValue, strings};
 use crate::words::capitalized;
+use crate::workspace::edit::change::{Changed, Refusal, checked, in_text, source, with_keys};
+use crate::workspace::edit::model_check::proven;
+use crate::workspace::edit::slides::{append_scene, insert_slide};
+use crate::workspace::edit::story::{content, nothing, on_page};
+use crate::workspace::edit::suggest::{self, Reading, Readings};
+use crate::workspace::edit::texts::file_in;
+use crate::workspace::slice::SCENES;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 
@@ -134,7 +134,7 @@ pub fn read(
         of_everybody,
         of_some,
         of_these,
-    } = readings::readings(rules, &first, world, values);
+    } = suggest::readings(rules, &first, world, values);
     let mut readings = match meaning {
         Meaning::Answer => [of_everybody, of_these, of_some],
         _ => [of_everybody, of_some, of_these],

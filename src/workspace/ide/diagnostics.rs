@@ -4,7 +4,7 @@
 use crate::diagnostic::help::Instead;
 use crate::diagnostic::report::DRAWN_MAX;
 use crate::diagnostic::{Diagnostic, Severity};
-use crate::editor::position::span;
+use crate::workspace::ide::position::span;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

@@ -2,20 +2,20 @@
 //!
 //! The questions and the answers are JSON. `web/edit/types.js` describes them.
 
-use crate::editor::change::{
+use crate::site::Inputs;
+use crate::workspace::edit::change::{
     Changed, Dropped, Refusal, Rewritten, Typed, add_image, change, rewrite,
 };
-use crate::editor::code::{Asked, ask};
-use crate::editor::meaning::{Meant, Pointed, mean, readings};
-use crate::editor::nearby;
-use crate::editor::picture::{self, Decision};
-use crate::editor::question::{Question, put};
-use crate::editor::slides::{Kept, SlideChange, keep, listed, rearrange};
-use crate::editor::starter::Lesson;
-use crate::editor::story::{self, Arranged, Moment, Recorded};
-use crate::editor::texts::{Text, texts};
-use crate::editor::way::{Wanted, way};
-use crate::site::Inputs;
+use crate::workspace::edit::claims::{Meant, Pointed, mean, readings};
+use crate::workspace::edit::picture::{self, Decision};
+use crate::workspace::edit::question::{Question, put};
+use crate::workspace::edit::shortest_path::{Wanted, way};
+use crate::workspace::edit::slides::{Kept, SlideChange, keep, listed, rearrange};
+use crate::workspace::edit::story::{self, Arranged, Moment, Recorded};
+use crate::workspace::edit::texts::{Text, texts};
+use crate::workspace::ide::code::{Asked, ask};
+use crate::workspace::slice;
+use crate::workspace::starter::Lesson;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -262,7 +262,7 @@ impl Edits<'_> {
 type Saved = Result<(String, Vec<Text>), Refusal>;
 
 fn text_of(deck: &Inputs, file: &str) -> Option<String> {
-    nearby::text(deck, file).map(|source| source.text.clone())
+    slice::text(deck, file).map(|source| source.text.clone())
 }
 
 /// A file without a change: as it was before, or with the changes that others have made elsewhere

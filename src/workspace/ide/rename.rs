@@ -5,13 +5,13 @@
 
 use crate::diagnostic::help::Instead;
 use crate::diagnostic::{Diagnostic, Diagnostics, Place, Source};
-use crate::editor::names::{Thing, things};
-use crate::editor::nearby::{only, text};
-use crate::editor::position::word;
 use crate::protocol;
 use crate::protocol::analysis::names::{former_plural, plural};
 use crate::site::{self, Inputs};
 use crate::verify::Searches;
+use crate::workspace::ide::position::word;
+use crate::workspace::ide::symbols::{Thing, things};
+use crate::workspace::slice::{only, text};
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
 

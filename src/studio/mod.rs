@@ -10,13 +10,13 @@
 use crate::archive::{self, Files};
 use crate::deck::{image, photo};
 use crate::diagnostic::{Diagnostics, report};
-use crate::editor::edits::{Edits, FileChange};
-use crate::editor::live::LiveDeck;
-use crate::editor::starter::{self, Lesson};
 use crate::site::content::{TABLES, TRANSLATIONS};
 use crate::site::{self, Extras, Inputs, OnBuild, Progress};
 use crate::verify::Searches;
 use crate::verify::cache::ResultCache;
+use crate::workspace::api::{Edits, FileChange};
+use crate::workspace::live::LiveDeck;
+use crate::workspace::starter::{self, Lesson};
 use anstream::adapter::strip_str;
 use serde::Deserialize;
 use serde_json::{Value, json};

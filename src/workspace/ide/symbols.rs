@@ -1,11 +1,11 @@
 //! Finds what a name in a file of the deck stands for.
 
 use crate::diagnostic::{Place, Source};
-use crate::editor::nearby::{all_scenes, text};
-use crate::editor::position::word;
 use crate::protocol;
 use crate::protocol::analysis::uses::Use;
 use crate::site::Inputs;
+use crate::workspace::ide::position::word;
+use crate::workspace::slice::{all_scenes, text};
 use std::sync::Arc;
 
 /// Something with a name in a protocol.

@@ -1,15 +1,16 @@
 //! Answers a request of the Language Server Protocol.
 
 use crate::diagnostic::Place;
-use crate::editor::complete::{Completion, complete};
-use crate::editor::names::{Thing, definitions, places, things};
-use crate::editor::nearby::{block, text};
-use crate::editor::position::{Position, span, word};
-use crate::editor::rename::rename;
-use crate::editor::{manual, report};
 use crate::protocol;
 use crate::protocol::words::{Colour, colours};
 use crate::site::Inputs;
+use crate::workspace::ide::complete::{Completion, complete};
+use crate::workspace::ide::diagnostics;
+use crate::workspace::ide::hover_docs;
+use crate::workspace::ide::position::{Position, span, word};
+use crate::workspace::ide::rename::rename;
+use crate::workspace::ide::symbols::{Thing, definitions, places, things};
+use crate::workspace::slice::{block, text};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
@@ -92,7 +93,7 @@ pub fn answer(method: &str, params: &Value, about: &OpenFile<'_>) -> Option<Resu
         }
         "textDocument/codeAction" => {
             let uri = params["textDocument"]["uri"].as_str().unwrap_or_default();
-            report::actions(&params["context"]["diagnostics"], uri).into()
+            diagnostics::actions(&params["context"]["diagnostics"], uri).into()
         }
         "textDocument/semanticTokens/full" => json!({ "data": semantic_tokens(about) }),
         _ => return None,
@@ -162,7 +163,7 @@ fn hover(OpenFile { deck, file, .. }: &OpenFile<'_>, at: usize) -> Option<Value>
         .trim_start_matches(' ')
         .starts_with('=');
 
-    let manual = manual::meaning(file, &source.text[range.clone()]);
+    let manual = hover_docs::meaning(file, &source.text[range.clone()]);
     let thing = things(deck, file, at).into_iter().next();
 
     // Keys of tables are described in the manual, even if something has the same name.
