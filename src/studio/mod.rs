@@ -14,7 +14,8 @@ use crate::site::content::{TABLES, TRANSLATIONS};
 use crate::site::{self, Extras, Inputs, OnBuild, Progress};
 use crate::verify::Searches;
 use crate::verify::cache::ResultCache;
-use crate::workspace::api::{Edits, FileChange};
+use crate::workspace::Workspace;
+use crate::workspace::api::FileChange;
 use crate::workspace::live::LiveDeck;
 use crate::workspace::starter::{self, Lesson};
 use anstream::adapter::strip_str;
@@ -84,7 +85,7 @@ pub struct Studio {
     deck: Inputs,
     /// The other files in its folder of templates. Only saved copies and exports get them.
     withheld: Files,
-    edits: Edits<'static>,
+    workspace: Workspace,
     /// The results of all searches, also of those that have found mistakes.
     found: ResultCache,
     /// What was searched last, the mistakes that came out, and a scene that shows one of them.
@@ -99,7 +100,7 @@ impl Default for Studio {
             lessons: &[],
             deck: no_deck(),
             withheld: Files::new(),
-            edits: Edits::new(&[]),
+            workspace: Workspace::new(&[]),
             found: ResultCache::default(),
             broken: Default::default(),
             live: LiveDeck::default(),
@@ -124,7 +125,7 @@ impl Studio {
             Request::Lessons => {
                 // They stay until the program ends.
                 self.lessons = starter::loaded(Box::leak(Box::new(files))).leak();
-                self.edits.lessons = self.lessons;
+                self.workspace = Workspace::new(self.lessons);
                 let lesson = |one: &Lesson| json!({ "name": one.name, "title": one.title() });
                 let lessons: Vec<Value> = self.lessons.iter().map(lesson).collect();
                 (json!({ "lessons": lessons }), Files::new())
@@ -142,7 +143,7 @@ impl Studio {
             Request::Close => {
                 let lessons = self.lessons;
                 *self = Studio::default();
-                (self.lessons, self.edits.lessons) = (lessons, lessons);
+                (self.lessons, self.workspace) = (lessons, Workspace::new(lessons));
                 (json!({}), Files::new())
             }
 
@@ -308,7 +309,8 @@ impl Studio {
             Ok(())
         };
         let question = question.to_string();
-        let (answer, _) = self.edits.answer(write, &self.deck, question.as_bytes());
+        self.workspace.set_inputs(self.deck.clone());
+        let (answer, _) = self.workspace.handle_request(question.as_bytes(), write);
 
         let (mut files, mut removed) = (Files::new(), Vec::new());
         for FileChange { name, after, .. } in written {

@@ -69,9 +69,9 @@ enum Request {
 const DONE_MAX: usize = 500;
 
 /// What has been changed so far.
-pub struct Edits<'a> {
+pub struct Edits {
     /// Slides can come from there.
-    pub lessons: &'a [Lesson],
+    lessons: Vec<Lesson>,
     done: Vec<Done>,
 }
 
@@ -96,11 +96,11 @@ pub struct FileChange {
 /// Writes files of a deck, or none of them, and says why not.
 pub type Write<'a> = dyn FnMut(&[FileChange]) -> Result<(), Refusal> + 'a;
 
-impl Edits<'_> {
+impl Edits {
     /// No changes yet.
-    pub fn new(lessons: &[Lesson]) -> Edits<'_> {
+    pub fn new(lessons: &[Lesson]) -> Edits {
         Edits {
-            lessons,
+            lessons: lessons.to_vec(),
             done: Vec::new(),
         }
     }

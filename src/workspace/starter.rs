@@ -24,6 +24,7 @@ const SMALL: [(&str, &str); 5] = [
 const FLAGSHIP: &str = "paxos";
 
 /// A deck that comes with Synod.
+#[derive(Clone)]
 pub struct Lesson {
     /// What follows `--lesson`.
     pub name: &'static str,

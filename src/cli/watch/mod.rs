@@ -20,7 +20,7 @@ use crate::diagnostic::shown::shown;
 use crate::diagnostic::{Diagnostic, Diagnostics, counted, report};
 use crate::site::ahead::Ahead;
 use crate::site::{Extras, Folder, Inputs, Site};
-use crate::workspace::api::Edits;
+use crate::workspace::Workspace;
 use crate::workspace::live::LiveDeck;
 use crate::workspace::starter::Lesson;
 use serde_json::json;
@@ -98,7 +98,7 @@ pub fn watch_and_report(
         unwritten: None,
         good: Arc::default(),
         warnings: Vec::new(),
-        edits: Edits::new(lessons),
+        workspace: Workspace::new(lessons),
     };
 
     watch.look();
@@ -142,8 +142,7 @@ struct Watch<'a> {
     good: Arc<LiveDeck>,
     /// … and the warnings about it.
     warnings: Vec<Warning>,
-    /// What has been changed on pages.
-    edits: Edits<'a>,
+    workspace: Workspace,
 }
 
 /// A warning as its author recognizes it, even if lines have been added above it: the message, and
@@ -200,7 +199,8 @@ impl Watch<'_> {
         let (answer, has_changed) = match self.read() {
             Ok(deck) => {
                 let write = &mut |files: &[_]| edit::write(self.options, files);
-                self.edits.answer(write, &deck, &text)
+                self.workspace.set_inputs(deck);
+                self.workspace.handle_request(&text, write)
             }
             Err(message) => (json!({ "cannot": message }), false),
         };
