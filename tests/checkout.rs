@@ -12,7 +12,7 @@ fn a_checkout_on_windows_has_the_same_bytes() {
     let files = [
         ".gitattributes",
         "content/slides.tsv",
-        "src/workspace/live.js",
+        "web/bundles/live.js",
         "templates/style/page.css",
         "tests/spreadsheets/excel-german.csv",
     ];

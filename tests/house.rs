@@ -319,7 +319,7 @@ fn names_say_what_things_are() {
 #[test]
 fn modules_of_scripts_say_what_they_are_and_stay_short() {
     let mut scripts = files(&["src", "web"], "js");
-    scripts.retain(|(path, _)| !path.to_string_lossy().contains("/bundle/"));
+    scripts.retain(|(path, _)| !path.to_string_lossy().contains("/bundles/"));
     assert!(scripts.len() > 30, "the modules are somewhere else");
     for (path, text) in scripts {
         assert!(

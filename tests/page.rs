@@ -400,7 +400,7 @@ fn no_script_makes_markup_of_texts() {
         "parseFromString",
         "createContextualFragment",
     ];
-    let live = include_str!("../src/workspace/live.js");
+    let live = include_str!("../web/bundles/live.js");
     let files = synod::page::built_in::sources();
     let scripts = files.iter().filter(|(path, _)| path.ends_with(".js"));
     let scripts = scripts.map(|(path, source)| (path.as_str(), source.text.as_str()));

@@ -13,9 +13,9 @@ const unlinted = readFileSync(new URL("unlinted.txt", import.meta.url), "utf8").
 
 /** @type {Linter.Config[]} */
 export default [
-  { ignores: ["**/{bundle,bundles,dist,target}/", "tests/kept/", ...unlinted] },
+  { ignores: ["**/{bundles,dist,target}/", "tests/kept/", ...unlinted] },
   js.configs.recommended,
-  { files: ["{src,web}/**", "tests/browser/**"], languageOptions: { globals: globals.browser } },
+  { files: ["web/**", "tests/browser/**"], languageOptions: { globals: globals.browser } },
   {
     files: ["editors/**", "tests/{player,scripts}/**", "web/*.config.js"],
     languageOptions: { globals: globals.node },

@@ -26,7 +26,7 @@ use tokio::sync::oneshot;
 
 /// The page is that of the studio, with another script.
 const PAGE: &str = include_str!("../studio/index.html");
-const SCRIPT: &str = include_str!("../studio/bundle/welcome.js");
+const SCRIPT: &str = include_str!("../../web/bundles/welcome.js");
 
 /// What somebody chooses on the page.
 #[derive(Deserialize)]

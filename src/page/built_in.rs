@@ -1,4 +1,5 @@
-//! The built-in templates: everything in `templates/`. A deck can replace each file with its own.
+//! The built-in templates: everything in `templates/`, and the scripts of pages from
+//! `web/bundles/`. A deck can replace each file with its own.
 
 use crate::diagnostic::{Diagnostics, Source};
 use crate::words::{self, Words};
@@ -14,6 +15,39 @@ pub const PATH: &str = "(built-in) ";
 
 static TEMPLATES: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/templates");
 
+/// The scripts of pages, under the paths at which a deck's `templates/` overrides them. The other
+/// bundles belong to the editor and the studio, and no deck may replace those.
+static SCRIPTS: [(&str, &str); 7] = [
+    (
+        "bundles/basic.js",
+        include_str!("../../web/bundles/basic.js"),
+    ),
+    (
+        "bundles/first.js",
+        include_str!("../../web/bundles/first.js"),
+    ),
+    (
+        "bundles/lists.js",
+        include_str!("../../web/bundles/lists.js"),
+    ),
+    (
+        "bundles/paper.js",
+        include_str!("../../web/bundles/paper.js"),
+    ),
+    (
+        "bundles/player.js",
+        include_str!("../../web/bundles/player.js"),
+    ),
+    (
+        "bundles/present.js",
+        include_str!("../../web/bundles/present.js"),
+    ),
+    (
+        "bundles/reader.js",
+        include_str!("../../web/bundles/reader.js"),
+    ),
+];
+
 /// The files, by their path in `templates/`.
 pub fn sources() -> TemplateFiles {
     static SOURCES: LazyLock<TemplateFiles> = LazyLock::new(read);
@@ -21,7 +55,8 @@ pub fn sources() -> TemplateFiles {
 }
 
 fn read() -> TemplateFiles {
-    let mut sources = TemplateFiles::new();
+    let scripts = SCRIPTS.map(|(path, text)| (path.to_string(), source(path, text)));
+    let mut sources = TemplateFiles::from(scripts);
     let mut folders = vec![&TEMPLATES];
 
     while let Some(folder) = folders.pop() {

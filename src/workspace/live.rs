@@ -13,12 +13,12 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
 /// The script that is added to every page.
-const LIVE: &str = include_str!("live.js");
+const LIVE: &str = include_str!("../../web/bundles/live.js");
 /// The scripts that a page loads, by name: when somebody edits it, and when somebody changes a
 /// protocol.
 pub const SCRIPTS: [(&str, &str); 2] = [
-    (".edit.js", include_str!("bundle/edit.js")),
-    (".code.js", include_str!("bundle/code.js")),
+    (".edit.js", include_str!("../../web/bundles/edit.js")),
+    (".code.js", include_str!("../../web/bundles/code.js")),
 ];
 /// What follows the `?` in the address of a slide whose story is being recorded.
 const RECORDS: &str = "record";
