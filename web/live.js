@@ -2,213 +2,239 @@
  * Runs in every page that `synod watch` serves, but is not part of the written pages. Shows
  * mistakes, and reloads the page when its contents change, keeping the run, scroll position, focus
  * and open panels.
+ *
+ * @import { Live } from "./edit/types.js"
  */
-{
-  const { page, build, token } = document.currentScript.dataset;
-  // A server in between may add folders to the address.
-  const server = new URL("../".repeat(page.split("/").length - 1) || "./", location.href);
-  const live = new URL(".live", server);
 
-  const MARK = `synod-live ${page}`;
-  /** Other decks may have the same server, but not the same folder. */
-  const NAME = `synod-live ${server.pathname}`;
-  const channel = new BroadcastChannel(NAME);
-  const CLOSED = "synod-warnings";
-  let last;
-  let overlay;
-  /** The pages before a slide was added. */
-  let known;
+/**
+ * @typedef {{ pages: Record<string, string>, mistakes: string, scene: string | null,
+ *   warnings: string }} LiveStatus
+ */
 
-  const selectorOf = ({ id, dataset: { actor, do: does } }) => {
-    if (actor) return `[data-actor="${actor}"]`;
-    if (does) return `[data-do="${does}"]`;
-    return id ? `#${CSS.escape(id)}` : "";
-  };
+const { page = "", build, token = "" } = document.currentScript?.dataset ?? {};
+// A server in between may add folders to the address.
+const server = new URL("../".repeat(page.split("/").length - 1) || "./", location.href);
+const live = new URL(".live", server);
 
-  const reload = () => {
-    const open = [...document.querySelectorAll("details[open][id]")].map(({ id }) => id);
-    const focus = document.activeElement && selectorOf(document.activeElement);
-    sessionStorage.setItem(MARK, JSON.stringify({ open, focus, scroll: [scrollX, scrollY] }));
-    // On `pagehide`, the page stores its state in its address. This has to happen before the
-    // reload.
-    dispatchEvent(new Event("pagehide"));
-    location.reload();
-  };
-  addEventListener("load", () => {
-    const kept = sessionStorage.getItem(MARK);
-    sessionStorage.removeItem(MARK);
-    if (!kept) return;
-    const { open, focus, scroll } = JSON.parse(kept);
-    for (const id of open) document.getElementById(id)?.setAttribute("open", "");
-    if (focus) document.querySelector(focus)?.focus({ preventScroll: true });
-    scrollTo(...scroll);
+const MARK = `synod-live ${page}`;
+/** Other decks may have the same server, but not the same folder. */
+const NAME = `synod-live ${server.pathname}`;
+const channel = new BroadcastChannel(NAME);
+const CLOSED = "synod-warnings";
+/** @type {LiveStatus | undefined} */
+let last;
+/** @type {HTMLElement | null} */
+let overlay = null;
+/** The pages before a slide was added. @type {string[] | undefined} */
+let known;
+
+/** @param {HTMLElement} element */
+const selectorOf = ({ id, dataset: { actor, do: does } }) => {
+  if (actor) return `[data-actor="${actor}"]`;
+  if (does) return `[data-do="${does}"]`;
+  return id ? `#${CSS.escape(id)}` : "";
+};
+
+const reload = () => {
+  const open = [...document.querySelectorAll("details[open][id]")].map(({ id }) => id);
+  const focused = /** @type {HTMLElement | null} */ (document.activeElement);
+  const focus = focused && selectorOf(focused);
+  sessionStorage.setItem(MARK, JSON.stringify({ open, focus, scroll: [scrollX, scrollY] }));
+  // On `pagehide`, the page stores its state in its address. This has to happen before the
+  // reload.
+  dispatchEvent(new Event("pagehide"));
+  location.reload();
+};
+addEventListener("load", () => {
+  const kept = sessionStorage.getItem(MARK);
+  sessionStorage.removeItem(MARK);
+  if (!kept) return;
+  const { open, focus, scroll } = JSON.parse(kept);
+  for (const id of open) document.getElementById(id)?.setAttribute("open", "");
+  if (focus) document.querySelector(focus)?.focus({ preventScroll: true });
+  scrollTo(scroll[0], scroll[1]);
+});
+
+/** Whether the page around this one shows mistakes. An editor around it does not. */
+const isInside = () => {
+  try {
+    return parent !== window && Boolean(parent.document.querySelector("script[data-build]"));
+  } catch {
+    return false;
+  }
+};
+
+const LOOK = `position: fixed; z-index: 99; overflow: auto; background: #14161a; color: #eceae4;
+  font: 14px/1.45 ui-monospace, Menlo, Consolas, monospace;`;
+
+/**
+ * Messages as text. Long lines are broken, except those of a file, above their carets.
+ * @param {string} messages
+ */
+const written = (messages) => {
+  const text = document.createElement("pre");
+  text.style.cssText = "margin: 0; font: inherit";
+  for (const line of messages.trimEnd().split("\n")) {
+    const one = document.createElement("div");
+    const isOfFile = /^\s*\d*\s+[|:]/.test(line);
+    one.style.whiteSpace = isOfFile ? "pre" : "pre-wrap";
+    one.textContent = `${line}\n`;
+    text.append(one);
+  }
+  return text;
+};
+
+/** @type {(words: string, does: () => void) => HTMLButtonElement} */
+const button = (words, does) => {
+  const made = document.createElement("button");
+  made.type = "button";
+  made.textContent = words;
+  made.style.cssText = `min-height: 2.2em; padding: 0 .8em; border: 1px solid #5b616a;
+    border-radius: 8px; background: #2d3138; color: inherit; font: inherit; cursor: pointer`;
+  made.addEventListener("click", does);
+  return made;
+};
+
+/**
+ * Adds a slide that tells the run of a mistake. As soon as it is there, the page leads to it.
+ * @type {(box: HTMLElement, scene: string) => Promise<void>}
+ */
+const keep = async (box, scene) => {
+  known = Object.keys(last?.pages ?? {});
+  const body = JSON.stringify({ do: "keep", page, scene });
+  const request = { method: "POST", headers: { "X-Synod-Token": token }, body };
+  /** @type {{ cannot?: string, mistakes?: { message: string }[] }} */
+  const answer = await (await fetch(new URL(".edit", server), request)).json();
+  const mistakes = answer.mistakes?.map(({ message }) => message).join("\n");
+  box.prepend(answer.cannot || mistakes || "");
+};
+
+/**
+ * Mistakes cover the lower part of the page.
+ * @type {(mistakes: string, scene: string | null) => HTMLElement}
+ */
+const alarm = (mistakes, scene) => {
+  const box = document.createElement("div");
+  box.id = "synod-mistakes";
+  box.setAttribute("role", "alert");
+  box.style.cssText = `${LOOK} inset: auto 0 0; max-height: 70vh; padding: 1rem 1.5rem;
+    border-top: 4px solid #ff8a86`;
+  const tools = document.createElement("p");
+  if (scene && token) tools.append(button("Keep this run", () => keep(tools, scene)), " ");
+  tools.append(button("Close", () => box.remove()));
+  box.append(tools, written(mistakes));
+  return box;
+};
+
+/**
+ * Warnings are one line in a corner, which opens, until somebody closes it.
+ * @param {string} warnings
+ */
+const note = (warnings) => {
+  const box = document.createElement("details");
+  box.id = "synod-warnings";
+  box.style.cssText = `${LOOK} inset: 0 0 auto auto; max-width: 100%; max-height: 70vh;
+    padding: .25rem .75rem; border-bottom: 3px solid #e8b34b`;
+  const first = document.createElement("summary");
+  first.style.cssText = `max-width: 48ch; min-height: 0; padding: 0; overflow: hidden;
+    text-overflow: ellipsis; white-space: nowrap; cursor: pointer`;
+  [first.textContent] = warnings.split("\n");
+  const close = button("Close", () => {
+    sessionStorage.setItem(CLOSED, warnings);
+    box.remove();
   });
+  box.append(first, written(warnings), close);
+  return box;
+};
 
-  /** Whether the page around this one shows mistakes. An editor around it does not. */
-  const isInside = () => {
-    try {
-      return parent !== window && Boolean(parent.document.querySelector("script[data-build]"));
-    } catch {
-      return false;
-    }
+/** @param {LiveStatus} status */
+const show = ({ mistakes, scene, warnings }) => {
+  overlay?.remove();
+  overlay = null;
+  if (isInside()) return;
+  if (mistakes) overlay = alarm(mistakes, scene);
+  else if (warnings && sessionStorage.getItem(CLOSED) !== warnings) overlay = note(warnings);
+  if (overlay) document.body.append(overlay);
+};
+
+/** The existing page closest to one that has been removed. @param {object} pages */
+const nearest = (pages) => {
+  const state = parseInt(page, 10);
+  const states = Object.keys(pages).map((name) => parseInt(name, 10));
+  const [best] = states.filter((number) => number >= 0)
+    .sort((a, b) => Math.abs(a - state) - Math.abs(b - state));
+  return best >= 0 && state >= 0 ? `${best}.html` : "index.html";
+};
+
+/** @param {LiveStatus} deck */
+const take = (deck) => {
+  last = deck;
+  const isNew = (/** @type {string} */ name) => !known?.includes(name) && !name.includes("/");
+  const added = known && Object.keys(deck.pages).find(isNew);
+  if (added) return location.assign(new URL(added, server));
+  show(deck);
+  if (deck.pages[page] === build || deck.mistakes) return;
+  if (!deck.pages[page]) return location.replace(nearest(deck.pages));
+  // A text that somebody is typing stays.
+  editing.isOld = true;
+  if (!editing.isHeld()) reload();
+};
+
+/** What the script for editing needs to know. @type {Live} */
+const editing = { page, token, server, isOld: false, reload, isHeld: () => false, ended() {} };
+
+/** Adds the button that turns editing on, and its key. */
+const offerEdit = () => {
+  const menu = document.querySelector(".controls [popovertarget], .tools button");
+  const button = document.createElement("button");
+  button.type = "button";
+  button.className = "edit";
+  button.title = "E";
+  button.textContent = "✎ Edit";
+  const show = (/** @type {boolean} */ is) => {
+    button.hidden = !is;
+    // The controls of a cover hide other buttons.
+    button.style.setProperty("display", is ? "inline-flex" : "none", "important");
   };
+  show(true);
+  button.style.fontSize = "var(--unit, inherit)";
+  menu?.before(button);
 
-  const LOOK = `position: fixed; z-index: 99; overflow: auto; background: #14161a; color: #eceae4;
-    font: 14px/1.45 ui-monospace, Menlo, Consolas, monospace;`;
-
-  /** Messages as text. Long lines are broken, except those of a file, above their carets. */
-  const written = (messages) => {
-    const text = document.createElement("pre");
-    text.style.cssText = "margin: 0; font: inherit";
-    for (const line of messages.trimEnd().split("\n")) {
-      const one = document.createElement("div");
-      const isOfFile = /^\s*\d*\s+[|:]/.test(line);
-      one.style.whiteSpace = isOfFile ? "pre" : "pre-wrap";
-      one.textContent = `${line}\n`;
-      text.append(one);
-    }
-    return text;
+  const begin = async () => {
+    if (!button.isConnected || button.hidden) return;
+    show(false);
+    const { edit } = await import(new URL(".edit.js", server).href);
+    edit(editing);
   };
+  editing.ended = () => show(true);
+  button.addEventListener("click", begin);
+  // Where nobody can edit, this key shows the steps.
+  addEventListener("keydown", (event) => {
+    const { key, ctrlKey, metaKey, altKey } = event;
+    const [target] = /** @type {Element[]} */ (event.composedPath());
+    const types = target.closest?.("input, textarea, select, [contenteditable]");
+    if (key.toLowerCase() !== "e" || types || ctrlKey || metaKey || altKey) return;
+    event.stopImmediatePropagation();
+    begin();
+  }, true);
+  if (sessionStorage.getItem("synod-edits")) begin();
+};
+if (token && !isInside()) offerEdit();
 
-  const button = (words, does) => {
-    const made = document.createElement("button");
-    made.type = "button";
-    made.textContent = words;
-    made.style.cssText = `min-height: 2.2em; padding: 0 .8em; border: 1px solid #5b616a;
-      border-radius: 8px; background: #2d3138; color: inherit; font: inherit; cursor: pointer`;
-    made.addEventListener("click", does);
-    return made;
-  };
-
-  /** Adds a slide that tells the run of a mistake. As soon as it is there, the page leads to it. */
-  const keep = async (box, scene) => {
-    known = Object.keys(last.pages);
-    const body = JSON.stringify({ do: "keep", page, scene });
-    const request = { method: "POST", headers: { "X-Synod-Token": token }, body };
-    const answer = await (await fetch(new URL(".edit", server), request)).json();
-    const mistakes = answer.mistakes?.map(({ message }) => message).join("\n");
-    box.prepend(answer.cannot || mistakes || "");
-  };
-
-  /** Mistakes cover the lower part of the page. */
-  const alarm = (mistakes, scene) => {
-    const box = document.createElement("div");
-    box.id = "synod-mistakes";
-    box.setAttribute("role", "alert");
-    box.style.cssText = `${LOOK} inset: auto 0 0; max-height: 70vh; padding: 1rem 1.5rem;
-      border-top: 4px solid #ff8a86`;
-    const tools = document.createElement("p");
-    if (scene && token) tools.append(button("Keep this run", () => keep(tools, scene)), " ");
-    tools.append(button("Close", () => box.remove()));
-    box.append(tools, written(mistakes));
-    return box;
-  };
-
-  /** Warnings are one line in a corner, which opens, until somebody closes it. */
-  const note = (warnings) => {
-    const box = document.createElement("details");
-    box.id = "synod-warnings";
-    box.style.cssText = `${LOOK} inset: 0 0 auto auto; max-width: 100%; max-height: 70vh;
-      padding: .25rem .75rem; border-bottom: 3px solid #e8b34b`;
-    const first = document.createElement("summary");
-    first.style.cssText = `max-width: 48ch; min-height: 0; padding: 0; overflow: hidden;
-      text-overflow: ellipsis; white-space: nowrap; cursor: pointer`;
-    [first.textContent] = warnings.split("\n");
-    const close = button("Close", () => {
-      sessionStorage.setItem(CLOSED, warnings);
-      box.remove();
-    });
-    box.append(first, written(warnings), close);
-    return box;
-  };
-
-  const show = ({ mistakes, scene, warnings }) => {
-    overlay?.remove();
-    overlay = null;
-    if (isInside()) return;
-    if (mistakes) overlay = alarm(mistakes, scene);
-    else if (warnings && sessionStorage.getItem(CLOSED) !== warnings) overlay = note(warnings);
-    if (overlay) document.body.append(overlay);
-  };
-
-  /** The existing page closest to one that has been removed. */
-  const nearest = (pages) => {
-    const state = parseInt(page, 10);
-    const states = Object.keys(pages).map((name) => parseInt(name, 10));
-    const [best] = states.filter((number) => number >= 0)
-      .sort((a, b) => Math.abs(a - state) - Math.abs(b - state));
-    return best >= 0 && state >= 0 ? `${best}.html` : "index.html";
-  };
-
-  const take = (deck) => {
-    last = deck;
-    const isNew = (name) => !known.includes(name) && !name.includes("/");
-    const added = known && Object.keys(deck.pages).find(isNew);
-    if (added) return location.assign(new URL(added, server));
-    show(deck);
-    if (deck.pages[page] === build || deck.mistakes) return;
-    if (!deck.pages[page]) return location.replace(nearest(deck.pages));
-    // A text that somebody is typing stays.
-    editing.isOld = true;
-    if (!editing.isHeld()) reload();
-  };
-
-  /** What the script for editing needs to know. `web/edit/types.js` describes it. */
-  const editing = { page, token, server, isOld: false, reload, isHeld: () => false };
-
-  /** Adds the button that turns editing on, and its key. */
-  const offerEdit = () => {
-    const menu = document.querySelector(".controls [popovertarget], .tools button");
-    const button = document.createElement("button");
-    button.type = "button";
-    button.className = "edit";
-    button.title = "E";
-    button.textContent = "✎ Edit";
-    const show = (is) => {
-      button.hidden = !is;
-      // The controls of a cover hide other buttons.
-      button.style.setProperty("display", is ? "inline-flex" : "none", "important");
+// One tab listens and informs the others, because browsers limit the number of connections to a
+// server.
+channel.onmessage = ({ data }) => {
+  if (data !== "ask") take(data);
+  else if (last) channel.postMessage(last);
+};
+const listen = () =>
+  new Promise(() => {
+    new EventSource(live).onmessage = ({ data }) => {
+      const deck = JSON.parse(data);
+      channel.postMessage(deck);
+      take(deck);
     };
-    show(true);
-    button.style.fontSize = "var(--unit, inherit)";
-    menu?.before(button);
-
-    const begin = async () => {
-      if (!button.isConnected || button.hidden) return;
-      show(false);
-      const { edit } = await import(new URL(".edit.js", server));
-      edit(editing);
-    };
-    editing.ended = () => show(true);
-    button.addEventListener("click", begin);
-    // Where nobody can edit, this key shows the steps.
-    addEventListener("keydown", (event) => {
-      const { key, ctrlKey, metaKey, altKey } = event;
-      const [target] = event.composedPath();
-      const types = target.closest?.("input, textarea, select, [contenteditable]");
-      if (key.toLowerCase() !== "e" || types || ctrlKey || metaKey || altKey) return;
-      event.stopImmediatePropagation();
-      begin();
-    }, true);
-    if (sessionStorage.getItem("synod-edits")) begin();
-  };
-  if (token && !isInside()) offerEdit();
-
-  // One tab listens and informs the others, because browsers limit the number of connections to a
-  // server.
-  channel.onmessage = ({ data }) => {
-    if (data !== "ask") take(data);
-    else if (last) channel.postMessage(last);
-  };
-  const listen = () =>
-    new Promise(() => {
-      new EventSource(live).onmessage = ({ data }) => {
-        const deck = JSON.parse(data);
-        channel.postMessage(deck);
-        take(deck);
-      };
-    });
-  if (navigator.locks) navigator.locks.request(NAME, listen);
-  else listen();
-  channel.postMessage("ask");
-}
+  });
+if (navigator.locks) navigator.locks.request(NAME, listen);
+else listen();
+channel.postMessage("ask");
