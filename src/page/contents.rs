@@ -1,11 +1,11 @@
-//! The contents of a file in pieces, so that thousands of pages can share one copy of their scripts
-//! and styles.
+//! Stores the contents of an output file in chunks, so that thousands of pages can share one copy
+//! of their scripts and styles.
 
 use std::borrow::Cow;
 use std::io::{self, Write};
 use tera::Value;
 
-/// The length from which a text is worth a piece of its own, in bytes.
+/// The minimum length of a shared chunk, in bytes. Shorter strings are copied.
 const SHARED_MIN: usize = 1 << 10;
 
 /// The contents of a file.
@@ -15,7 +15,7 @@ pub struct Contents(Vec<Piece>);
 #[derive(Clone, Debug)]
 enum Piece {
     Own(Vec<u8>),
-    /// What other files contain, too. Copies of a value have the same text in memory.
+    /// A string that other files contain, too. Clones of a `Value` share its allocation.
     Shared(Value),
 }
 
@@ -27,7 +27,7 @@ impl Piece {
         }
     }
 
-    /// The text of a piece of a page.
+    /// Returns the chunk as a string. Only for pages: other files may be binary.
     fn text(&self) -> &str {
         match self {
             Piece::Own(bytes) => str::from_utf8(bytes).expect("templates and words are text"),
@@ -36,13 +36,13 @@ impl Piece {
     }
 }
 
-/// The text that a value holds.
+/// Returns the string in a value, or `""` if it holds another type.
 pub fn text_of(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
 impl Contents {
-    /// All bytes in a row.
+    /// Returns the contents as bytes, which are copied only if there are several chunks.
     pub fn bytes(&self) -> Cow<'_, [u8]> {
         match self.0.as_slice() {
             [piece] => piece.bytes().into(),
@@ -53,23 +53,23 @@ impl Contents {
         }
     }
 
-    /// The same as text.
+    /// Returns the contents as a string, with invalid UTF-8 replaced.
     pub fn text(&self) -> String {
         String::from_utf8_lossy(&self.bytes()).into_owned()
     }
 
-    /// The pieces of a page, in order.
+    /// Returns the chunks of a page, in order.
     pub(super) fn pieces(&self) -> impl Iterator<Item = &str> {
         self.0.iter().map(Piece::text)
     }
 
-    /// Those of them that no other page shares.
+    /// Returns the chunks that no other page shares.
     pub(super) fn own(&self) -> impl Iterator<Item = &str> {
         let own = self.0.iter().filter(|piece| matches!(piece, Piece::Own(_)));
         own.map(Piece::text)
     }
 
-    /// Replaces the first occurrence of `text` in what no other page shares.
+    /// Replaces the first occurrence of `pattern`. Shared chunks are not searched.
     pub(super) fn replace(&mut self, text: &str, new: &str) {
         for piece in &mut self.0 {
             if let Piece::Own(bytes) = piece
@@ -89,24 +89,24 @@ impl From<Vec<u8>> for Contents {
 }
 
 impl PartialEq for Contents {
-    /// Most pages that are equal also have the same pieces, which then need not be put together.
+    /// Equal pages are usually split into the same chunks, which then need not be concatenated.
     fn eq(&self, other: &Contents) -> bool {
         let [these, those] = [self, other].map(|it| it.0.iter().map(Piece::bytes));
         these.eq(those) || self.bytes() == other.bytes()
     }
 }
 
-/// Takes what a template writes.
+/// A writer that collects the output of a template into [`Contents`].
 pub(super) struct Written<'v> {
-    /// The words of the template that many pages have.
+    /// The template variables whose values many pages have in common.
     shared: Vec<&'v Value>,
     pieces: Vec<Piece>,
-    /// What has been written after the last piece.
+    /// The output since the last chunk.
     rest: Vec<u8>,
 }
 
 impl<'v> Written<'v> {
-    /// Nothing yet. If the template writes one of these words, the page shares it.
+    /// Creates an empty writer. A write that equals one of `shared_values` becomes a shared chunk.
     pub fn sharing(words: impl Iterator<Item = &'v Value>) -> Written<'v> {
         Written {
             shared: words.collect(),
@@ -115,7 +115,7 @@ impl<'v> Written<'v> {
         }
     }
 
-    /// Everything that the template has written.
+    /// Returns everything that the template has written.
     pub fn finish(mut self) -> Contents {
         self.pieces.push(Piece::Own(self.rest.clone()));
         Contents(self.pieces)
@@ -128,7 +128,7 @@ impl Write for Written<'_> {
         if bytes.len() >= SHARED_MIN
             && let Some(&word) = self.shared.iter().find(is_same)
         {
-            // A copy takes no more memory than it needs.
+            // Cloning the buffer, unlike taking it, leaves no spare capacity in the chunk.
             let own = Piece::Own(self.rest.clone());
             self.pieces.extend([own, Piece::Shared(word.clone())]);
             self.rest.clear();

@@ -1,4 +1,5 @@
-//! The data that templates are filled with. `templates/*.html` use exactly these names.
+//! The variables that templates are rendered with. `templates/*.html`, and the templates that decks
+//! override them with, use exactly these field names.
 //!
 //! Styles and scripts are the larger part of most pages. Each is a [`Value`] that many pages share,
 //! so that it is copied only into the finished page.
@@ -13,7 +14,7 @@ use tera::Value;
 /// The data that every page needs.
 #[derive(Debug, Serialize)]
 pub struct PageHead<'a> {
-    /// The deck, the same for every page: [`DeckWords`].
+    /// The serialized [`DeckContext`], which is the same for every page.
     pub deck: &'a Value,
     /// For `<title>`.
     pub title: String,
@@ -21,26 +22,26 @@ pub struct PageHead<'a> {
     pub policy: &'a str,
     /// For `<style>`.
     pub style: Value,
-    /// For the `<script>` that runs before anything is painted, if the page has one.
+    /// For the `<script>` that runs before the first paint, if the page has one.
     pub first: Value,
-    /// What is shown beside a link to the page, if the address of the deck is known.
+    /// The link preview, if the URL of the deck is known.
     pub preview: Option<Preview>,
 }
 
-/// What chats and social networks show beside a link to a page.
+/// The metadata that chats and social networks show beside a link to a page.
 #[derive(Debug, Serialize)]
 pub struct Preview {
-    /// The whole address of the page.
+    /// The absolute URL of the page.
     pub address: String,
-    /// What the slide asks, or else its headline.
+    /// The question of the slide, or else its headline.
     pub title: String,
-    /// What it is about, or empty.
+    /// A short description, or empty.
     pub text: String,
-    /// The address of its picture.
+    /// The absolute URL of the preview image.
     pub picture: String,
-    /// The width of the picture …
+    /// The width of the image, in pixels.
     pub width: u32,
-    /// … and its height.
+    /// The height of the image, in pixels.
     pub height: u32,
 }
 
@@ -54,19 +55,19 @@ pub struct SlidePage<'a> {
     pub script: Value,
     /// This slide.
     pub slide: SlideWords<'a>,
-    /// The slide as it is printed, if it has a scene. Others are printed as they are.
+    /// The print version of the slide, if it has a scene. Other slides are printed as displayed.
     pub sheet: Option<Sheet<'a>>,
 }
 
-/// The data for `moved.html`, which leads on to the page of a slide.
+/// The data for `moved.html`, which redirects to the page of a slide.
 #[derive(Debug, Serialize)]
 pub struct MovedPage<'a> {
     /// The data that every page needs.
     #[serde(flatten)]
     pub head: PageHead<'a>,
-    /// The file name of the page.
+    /// The file name of the target.
     pub page: &'a str,
-    /// For the `<script>` that opens it.
+    /// For the `<script>` that redirects.
     pub script: String,
 }
 
@@ -88,7 +89,7 @@ pub struct FrontPage<'a> {
     /// The data that every page needs. Its `deck` holds the title of this page.
     #[serde(flatten)]
     pub head: PageHead<'a>,
-    /// The page on which readers can make lessons, or empty.
+    /// The URL of the studio, where readers can write lessons, or empty.
     pub studio: String,
     /// The decks in order.
     pub decks: Vec<FrontDeck<'a>>,
@@ -99,13 +100,13 @@ pub struct FrontPage<'a> {
 pub struct FrontDeck<'a> {
     /// Its number, from 1.
     pub number: usize,
-    /// The address of its first page.
+    /// The URL of its first page.
     pub page: String,
     /// The decks to read before this one.
     pub needs: Vec<NeededDeck<'a>>,
-    /// The direction in which it is written.
+    /// Its writing direction.
     pub direction: Direction,
-    /// What it says about itself.
+    /// Its summary.
     #[serde(flatten)]
     pub card: &'a Card,
 }
@@ -117,7 +118,7 @@ pub struct NeededDeck<'a> {
     pub title: &'a str,
     /// Its language tag.
     pub language: &'a str,
-    /// The address of its first page.
+    /// The URL of its first page.
     pub page: String,
 }
 
@@ -126,29 +127,29 @@ pub struct NeededDeck<'a> {
 pub struct Card {
     /// Its title.
     pub title: String,
-    /// Whether readers can change a copy of it.
+    /// Whether readers can edit a copy of it in the studio.
     #[serde(skip)]
     pub change: bool,
     /// One or two sentences, or empty.
     pub description: String,
-    /// What readers will have learned, point by point …
+    /// The learning goals.
     pub learn: Vec<String>,
-    /// … and the heading above these points.
+    /// The heading above `learn`.
     pub learn_heading: String,
-    /// The heading above the decks to read first …
+    /// The heading above `needs`.
     pub needs_heading: String,
-    /// … and their names.
+    /// The folder names of the decks to read first.
     #[serde(skip)]
     pub needs: Vec<Placed<String>>,
     /// The language tag.
     pub language: String,
-    /// The time it takes, as text.
+    /// The estimated reading time, as text.
     pub time: String,
-    /// A picture as SVG, if it has any, which may play one of its stories …
+    /// An SVG picture, if the deck has a scene. It may be an animation of a story.
     pub picture: Option<String>,
-    /// … with these sentences …
+    /// The subtitles of the animation.
     pub said: Vec<Said>,
-    /// … and this style.
+    /// The CSS of the animation.
     #[serde(skip)]
     pub style: String,
     /// Its theme.
@@ -179,7 +180,7 @@ pub struct TalkPage<'a> {
     /// The data that every page needs.
     #[serde(flatten)]
     pub head: PageHead<'a>,
-    /// All slides for paper, or empty.
+    /// The print version of all slides, or empty.
     pub sheets: Vec<Sheet<'a>>,
     /// Whether they can be printed with the speaker's notes.
     pub has_notes: bool,
@@ -191,14 +192,14 @@ pub struct TalkPage<'a> {
     pub present_script: Value,
 }
 
-/// One slide on paper.
+/// The print version of one slide.
 #[derive(Debug, Serialize)]
 pub struct Sheet<'a> {
-    /// The file name of its page, to which links in the same document lead.
+    /// The file name of its page, which is also the anchor for links within the document.
     pub page: &'a str,
     /// The position of the slide, as readers see it.
     pub state: u32,
-    /// What stands above the picture.
+    /// The headings above the picture.
     #[serde(flatten)]
     pub headings: HeadingWords<'a>,
     /// The answers from which readers choose.
@@ -213,18 +214,18 @@ pub struct Sheet<'a> {
     pub picture: Option<String>,
     /// A description of the picture in words.
     pub described: String,
-    /// The speaker's notes as they are written; empty if the deck is built without them …
+    /// The speaker's notes as plain text; empty if the deck is built without them.
     pub notes: String,
-    /// … and as sanitized HTML.
+    /// The same notes as sanitized HTML.
     pub notes_html: String,
     /// Its story and demo, if the scene plays.
     pub play: Option<SheetPlay>,
 }
 
-/// A scene on paper, for all pages that print it.
+/// The print version of a scene, cached for all pages that contain it.
 #[derive(Clone, Default)]
 pub struct Printed {
-    /// Its opening, as SVG.
+    /// Its initial state, as SVG.
     pub picture: Option<String>,
     /// A description of the picture in words.
     pub described: String,
@@ -232,7 +233,7 @@ pub struct Printed {
     pub play: Option<SheetPlay>,
 }
 
-/// The story and demo of a scene, on paper.
+/// The print version of a scene's story and demo.
 #[derive(Clone, Debug, Serialize)]
 pub struct SheetPlay {
     /// The beat that is printed on the same sheet as its slide, if there is only one.
@@ -244,7 +245,7 @@ pub struct SheetPlay {
     pub parts: Vec<SheetPart>,
 }
 
-/// A part of a diagram.
+/// The part of a space-time diagram that fits on one sheet.
 #[derive(Clone, Debug, Serialize)]
 pub struct SheetPart {
     /// The diagram as SVG.
@@ -255,7 +256,7 @@ pub struct SheetPart {
     pub told: Vec<String>,
 }
 
-/// A beat on paper.
+/// The print version of a beat.
 #[derive(Clone, Debug, Serialize)]
 pub struct SheetFrame {
     /// Its number, from 1.
@@ -266,19 +267,19 @@ pub struct SheetFrame {
     pub picture: String,
 }
 
-/// The direction in which a language is written.
+/// The writing direction of a language.
 #[derive(Debug, Serialize)]
 pub struct Direction {
     /// The value of `dir`: `ltr` or `rtl`.
     pub dir: &'static str,
-    /// The arrow that points back …
+    /// The arrow that points to the previous slide.
     pub back: char,
-    /// … and the one that points on.
+    /// The arrow that points to the next slide.
     pub on: char,
 }
 
 impl Direction {
-    /// The direction of this language.
+    /// Returns the writing direction for a language tag.
     pub fn of(language: &str) -> Direction {
         if words::is_right_to_left(language) {
             Direction {
@@ -313,42 +314,42 @@ pub struct DeckWords {
     pub author: String,
     /// The language tag.
     pub language: String,
-    /// The direction in which it is written.
+    /// Its writing direction.
     pub direction: Direction,
     /// The states of all slides in order, as ranges: `0-23`, `0-3,7,4`, `10-90/10`.
     pub states: String,
-    /// The names of their pages without the ending, separated by spaces. Empty if all but the first
-    /// are called by their states.
+    /// The file names of their pages without the extension, separated by spaces. Empty if all but
+    /// the first are named after their states.
     pub pages: String,
     /// The number of the last slide.
     pub last: u32,
-    /// A line that stands on every slide, as sanitized HTML, or empty.
+    /// The footer of every slide, as sanitized HTML, or empty.
     pub footer: String,
-    /// Whether there is a logo on every slide. Its image is in the style.
+    /// Whether every slide has a logo. The image is embedded in the CSS.
     pub logo: bool,
     /// Whether there is a front page that lists this deck among others.
     pub above: bool,
-    /// What comes before the name of a page in the link to change a copy of it, or empty.
+    /// The URL that opens a copy of the deck in the studio once a page name is appended, or empty.
     pub studio: String,
-    /// The other languages in which there is the same deck.
+    /// The other languages in which the deck is available.
     pub languages: Vec<OtherLanguage>,
 }
 
-/// Another language in which there is the same deck, with the same names of pages.
+/// A translation of the deck. Its pages have the same file names.
 #[derive(Clone, Debug, Serialize)]
 pub struct OtherLanguage {
     /// Its tag: `pt-BR`.
     pub tag: String,
-    /// What it calls itself.
+    /// The native name of the language.
     pub name: String,
-    /// The folder of its pages, seen from this one: `de/`, `../` or `../fr/`.
+    /// The folder of its pages, relative to this one: `de/`, `../` or `../fr/`.
     pub folder: String,
 }
 
 /// A link out of the deck.
 #[derive(Debug, Serialize)]
 pub struct Onward {
-    /// The address of the page.
+    /// The URL of the target.
     pub page: String,
     /// The text of the link.
     pub words: String,
@@ -361,7 +362,7 @@ pub struct SlideWords<'a> {
     pub state: u32,
     /// The file name of its page.
     pub page: &'a str,
-    /// What stands above the picture.
+    /// The headings above the picture.
     #[serde(flatten)]
     pub headings: HeadingWords<'a>,
     /// Whether it is the last slide of a deck in which readers can guess.
@@ -370,29 +371,29 @@ pub struct SlideWords<'a> {
     pub cover: bool,
     /// Sanitized HTML, or empty.
     pub caption: Cow<'a, str>,
-    /// The number of points in the caption that appear one by one; 0 if all are there at once.
+    /// The number of list items that are revealed one by one; 0 if all are visible at once.
     pub points: usize,
     /// The length class of the caption, from 1 (short) to 4 (long).
     pub length: usize,
-    /// Whether there is no drawn picture, so that text and images share the room.
+    /// Whether there is no drawn picture, so that text and images share the space.
     pub plain: bool,
     /// Whether it opens the deck or a part of it: a headline with at most a few words.
     pub opens: bool,
-    /// What templates of earlier versions ask for: whether the text is beside its headline.
+    /// Always false. Templates from earlier versions read it to put the text beside the headline.
     pub beside: bool,
     /// Further details for the reader: sanitized HTML, or empty.
     pub more: &'a str,
     /// The previous page, if the slide links back.
     pub prev: Option<String>,
-    /// The next page, if the slide links on.
+    /// The next page, if the slide links forward.
     pub next: Option<String>,
     /// Whether it is the first slide.
     pub first: bool,
-    /// On the last slide of a deck that has others beside it, where to go next.
+    /// On the last slide of a deck in a series, where to go next.
     pub onward: Option<Onward>,
     /// Whether the picture may be reset.
     pub reset: bool,
-    /// Whether it explains the signs in pictures that play: it is the first slide with one.
+    /// Whether it shows the legend for animated pictures, as the first slide with one does.
     pub hint: bool,
     /// The picture as SVG, or the images of the caption, if there are any.
     pub stage: Option<String>,
@@ -402,29 +403,29 @@ pub struct SlideWords<'a> {
     pub play: Option<PlayWords>,
 }
 
-/// What stands above the picture of a slide, without markup and as sanitized HTML.
+/// The headings above the picture of a slide, as plain text and as sanitized HTML.
 #[derive(Debug, Serialize)]
 pub struct HeadingWords<'a> {
-    /// The section that it belongs to, or empty …
+    /// The section that the slide belongs to, or empty.
     pub section: &'a str,
-    /// … and the same as HTML.
+    /// `section` as HTML.
     pub section_html: &'a str,
-    /// Its headline, or else its title, or else the deck's title …
+    /// Its headline, or else its title, or else the deck's title.
     pub heading: &'a str,
-    /// … and the same as HTML.
+    /// `heading` as HTML.
     pub heading_html: Cow<'a, str>,
-    /// What it asks until its story has ended, or empty …
+    /// The question that is displayed until its story has ended, or empty.
     pub question: &'a str,
-    /// … and the same as HTML.
+    /// `question` as HTML.
     pub question_html: &'a str,
 }
 
-/// What readers are dared to do.
+/// The texts of a challenge to the reader.
 #[derive(Debug, Serialize)]
 pub struct DareWords {
     /// The fewest moves, if it is possible: `possible in 4`.
     pub least: String,
-    /// The sentence for those who have found out that it is impossible, as sanitized HTML.
+    /// The message for readers who find out that it is impossible, as sanitized HTML.
     pub never: String,
 }
 
@@ -439,9 +440,9 @@ pub struct PlayWords {
     pub values: bool,
     /// Whether readers decide which message arrives next.
     pub network: bool,
-    /// What they are dared to do, if anything.
+    /// The challenge to the reader, if there is one.
     pub dare: Option<DareWords>,
-    /// The verdicts at the opening, in the words of the protocol.
+    /// The verdicts in the initial state, as the protocol words them.
     pub judged: Vec<String>,
     /// The demo as a space-time diagram in SVG.
     pub lanes: String,
@@ -449,18 +450,17 @@ pub struct PlayWords {
     pub story: Vec<String>,
     /// The sentence of each beat as sanitized HTML.
     pub told: Vec<String>,
-    /// What the protocol says to its readers, as HTML.
+    /// The protocol's introduction for readers, as HTML.
     pub about: String,
     /// The protocol as HTML.
     pub listing: String,
-    /// The ways in which runs can end, if the slide lists them.
+    /// The possible outcomes of runs, if the slide lists them.
     pub endings: Vec<EndingWords>,
-    /// If there is a register whose value readers may guess and then reveal, its value at the
-    /// opening.
+    /// The initial value of the register that readers may guess and then reveal, if there is one.
     pub reveal: Option<String>,
-    /// The numbers that readers may change …
+    /// The numbers that readers may change.
     pub numbers: Vec<NumberWords>,
-    /// … and the pictures with other casts.
+    /// The pictures for the other casts that readers may choose.
     pub casts: Vec<OtherCast>,
     /// The number of seeds.
     pub seeds: usize,
@@ -475,7 +475,7 @@ pub struct NumberWords {
     pub name: String,
     /// The values from which readers choose.
     pub values: Vec<u32>,
-    /// The one with which the slide opens.
+    /// The initial value.
     pub now: u32,
 }
 
@@ -490,14 +490,14 @@ pub struct OtherCast {
     pub described: String,
 }
 
-/// One way in which runs can end.
+/// One possible outcome of a run.
 #[derive(Debug, Serialize)]
 pub struct EndingWords {
     /// The outcome: `1`.
     pub outcome: String,
-    /// What the slide calls it: `elected 1`.
+    /// Its label: `elected 1`.
     pub words: String,
-    /// A run that ends this way, as the fragment of a link.
+    /// A run with this outcome, as a URL fragment.
     pub run: String,
 }
 
@@ -512,9 +512,9 @@ pub struct SmallSlide {
     pub page: String,
     /// Its title, or the deck's.
     pub heading: String,
-    /// Its small picture as SVG, if there is one.
+    /// Its thumbnail, if there is one.
     pub picture: Option<String>,
-    /// All its words, so that a browser finds them.
+    /// All its text, so that the browser's search finds it.
     pub words: String,
 }
 
@@ -523,6 +523,6 @@ pub struct SmallSlide {
 pub struct AnswerWords {
     /// The answer as sanitized HTML.
     pub say: String,
-    /// Whether it is right. No answer is until the search that decides it has run.
+    /// Whether it is correct. False for all answers until the search that decides it has run.
     pub right: bool,
 }

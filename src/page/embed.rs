@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-/// The JSON of a value with every `<` escaped, so that no `</script>` in a text ends the element
+/// Serializes a value with every `<` escaped, so that no `</script>` in a string closes the element
 /// and no `<!--` changes how the rest of the page is parsed.
 pub fn json(value: &Value) -> String {
     let json = serde_json::to_string(value).expect("it is JSON");

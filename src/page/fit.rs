@@ -1,33 +1,34 @@
-//! Finds the largest size at which the headline and the sentences below a picture fit their places
-//! on a screen of 1280 by 720, and the texts that do not fit at all.
+//! Estimates the largest font sizes at which the headline and the sentences below a picture fit
+//! their boxes on a 1280 by 720 screen, and detects texts that overflow at any size.
 //!
-//! The numbers match `slide.css` and `plain.css` in `templates/style/`. Texts without a drawn
-//! picture find their size in the browser, which can measure them.
+//! The numbers match `slide.css`, `plain.css` and `text.css` in `templates/style/`. On slides
+//! without a drawn picture, the browser measures the text and picks its size.
 
 use crate::draw::measure::{Width, WordWidths};
 
-/// The length of a `--unit` of the style, in pixels.
+/// The length of the CSS variable `--unit` on that screen, in pixels.
 pub const UNIT: i32 = 16;
 
-/// The height of a line, in hundredths of the font size.
+/// The line height, in percent of the font size.
 const LINE: i32 = 132;
 
-/// A place for text: its width and height in pixels.
+/// The width and height of a text box, in pixels.
 type Place = (i32, i32);
-/// Below the headline.
+/// The box below the headline: the width of the screen without two margins of 3 units.
 const BELOW: Place = (1184, 540);
-/// Beside images.
+/// The box beside images.
 const BESIDE: Place = (520, 540);
-/// Below a drawn picture, which then gets smaller.
+/// The largest box below a drawn picture, which shrinks to make room for it.
 const UNDER: Place = (1184, 170);
 
-/// The smallest font size of a text.
+/// The smallest font size, in pixels.
 const LEAST: i32 = 18;
-/// A text with fewer bytes of HTML always fits. Most have, so hardly any text is measured.
+/// HTML with fewer bytes is assumed to fit. Most captions are that short, so few are measured.
 const SHORT: usize = 500;
 
-/// Whether all of a text can be seen at once below the headline, alone or with images.
+/// Whether a text fits below the headline without scrolling, alone or beside images.
 pub fn is_whole(html: &str, has_images: bool) -> bool {
+    // Even a short code block can be too wide.
     if html.len() < SHORT && !html.contains("<pre") {
         return true;
     }
@@ -44,7 +45,7 @@ pub fn is_whole(html: &str, has_images: bool) -> bool {
                 .is_some_and(|needs| needs + LEAST <= 2 * height)
 }
 
-/// The height of a text at a font size. `None` if a part of it is too wide.
+/// Returns the total height of the blocks, or `None` if one of them is too wide.
 fn height_of<'b>(
     blocks: impl IntoIterator<Item = &'b Block>,
     width: i32,
@@ -56,24 +57,25 @@ fn height_of<'b>(
         .sum()
 }
 
-/// The font size of sentences below a picture, in pixels, and the largest one that a theme may ask
-/// for.
+/// The default font size of sentences below a picture, and the largest that a theme may ask for, in
+/// pixels.
 const SENTENCE: (i32, i32) = (32, 42);
-/// The same for headlines.
+/// The default and the largest font size of headlines, in pixels.
 const HEADLINE: (i32, i32) = (38, 46);
 
-/// The largest size at which a headline still has one line, or else its normal size: larger text
-/// takes no space from the picture.
+/// Returns the largest font size at which a headline fits on one line, or else the default size, so
+/// that larger text takes no space from the picture.
 pub fn headline(text: &str) -> i32 {
     let (normal, most) = HEADLINE;
     let width = Width::of(text);
-    // The style sets its letters closer together than others.
+    // Headlines have a negative `letter-spacing`, which makes them about 3 % narrower.
     let is_line = |size: &i32| width.bold(*size) <= UNDER.0 * 100 / 97;
     (normal..=most).rev().find(is_line).unwrap_or(normal)
 }
 
-/// The largest size at which each of these sentences is no higher than two normal lines, so that
-/// the picture has the same place on every slide. Long captions have sizes of their own.
+/// Returns the largest font size at which no sentence is taller than two lines of the default size,
+/// so that the picture has the same position on every slide. It is at most 4 pixels below the
+/// default. Long captions have font sizes of their own.
 pub fn sentences<'a>(all: impl Iterator<Item = &'a str>) -> i32 {
     let mut all: Vec<Vec<Block>> = all.map(blocks).collect();
     for blocks in &mut all {
@@ -89,40 +91,43 @@ pub fn sentences<'a>(all: impl Iterator<Item = &'a str>) -> i32 {
     (normal - 4..=most).rev().find(fits).unwrap_or(normal - 4)
 }
 
-/// Whether a caption of this length class can be seen at once below a picture.
+/// Whether a caption of this length class fits below a picture without scrolling.
 pub fn is_whole_under_picture(html: &str, length: usize) -> bool {
+    // As `[data-length]` in `slide.css`, where columns are 3rem apart.
     let (size, columns) = [(32, 1), (26, 1), (22, 1), (18, 2)][length.clamp(1, 4) - 1];
     let width = (UNDER.0 - 48 * (columns - 1)) / columns;
     let needs = height_of(&blocks(html), width, size);
     needs.is_some_and(|needs| needs / columns <= UNDER.1)
 }
 
-/// A part of a text that begins on a new line, measured once for all sizes.
+/// A block of text, measured once for all font sizes.
 #[derive(Debug, PartialEq, Eq)]
 enum Block {
-    /// A line or a paragraph, with the number of lists and quotes around it.
+    /// A line or a paragraph, with its nesting depth in lists and quotes.
     Text(WordWidths, i32),
     /// The cells of a table, row by row.
     Table(Vec<Vec<Width>>),
-    /// A line of code, with the number of its letters.
+    /// A line of code, with its number of characters.
     Code(usize),
-    /// A formula on a line of its own.
+    /// A display formula.
     Formula,
     /// The space after a paragraph.
     Gap,
 }
 
 impl Block {
-    /// The height of this part at a font size. `None` if it is too wide. Only in the whole width of
-    /// a slide, the cells of a table may need several lines.
+    /// Returns the height of the block, or `None` if it is too wide.
     fn height(&self, width: i32, size: i32) -> Option<i32> {
         let line = size * LINE / 100;
         match self {
             Block::Text(text, depth) => {
+                // Each level of nesting indents by about 1.25em.
                 Some(line * n_lines(text, width - depth * size * 5 / 4, size))
             }
             Block::Table(rows) => table_height(rows, width, size),
             Block::Code(letters) => {
+                // Code is set at 0.72em with a line height of 1.5, so a line takes 1.08em, and a
+                // monospace character about 0.44em. The rest is padding.
                 let letters = i32::try_from(*letters).unwrap_or(i32::MAX / 10_000);
                 let needs = letters * size * 44 / 100 + 2 * size;
                 (needs <= width).then_some(size * 108 / 100)
@@ -133,21 +138,26 @@ impl Block {
     }
 }
 
-/// The number of lines that a text takes.
+/// Returns the number of lines after wrapping.
 fn n_lines(text: &WordWidths, width: i32, size: i32) -> i32 {
-    // Widths are estimates for the widest common font, in hundredths of a pixel.
+    // Widths are estimated for bold text, and regular text takes 89 % of that. Both arguments are
+    // in hundredths of a pixel.
     let lines = text.n_lines(size * 89, width * 100);
+    // The fallback leaves room to multiply by a line height without overflow.
     i32::try_from(lines.max(1)).unwrap_or(i32::MAX / 10_000)
 }
 
+/// Returns the height of a table, or `None` if it is too wide. Cells may wrap only in a box with
+/// the full width of the slide.
 fn table_height(rows: &[Vec<Width>], width: i32, size: i32) -> Option<i32> {
+    // Cells have a padding of 0.9em at each side, and of 0.25em above and below.
     let wide = |cell: &Width| cell.regular(size) + size * 9 / 5;
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
     let all: i32 = (0..columns)
         .filter_map(|nth| rows.iter().filter_map(|row| row.get(nth)).map(wide).max())
         .sum();
 
-    // Long cells are wrapped, but a table in which all are is hard to read.
+    // Long cells wrap, but rows of more than three lines are hard to read.
     let lines = if width > BESIDE.0 {
         (all + width - 1) / width.max(1)
     } else {
@@ -161,7 +171,7 @@ fn table_height(rows: &[Vec<Width>], width: i32, size: i32) -> Option<i32> {
     Some(count * (size * LINE / 100 * lines.max(1) + size / 2))
 }
 
-/// The parts of a caption, which is sanitized HTML.
+/// Splits a caption into blocks. It is sanitized HTML, so every `<` begins a tag.
 fn blocks(html: &str) -> Vec<Block> {
     let mut reader = Reader::default();
 
@@ -180,6 +190,7 @@ fn blocks(html: &str) -> Vec<Block> {
     reader.blocks
 }
 
+/// Collects blocks from the tags and text of a caption.
 #[derive(Default)]
 struct Reader {
     blocks: Vec<Block>,

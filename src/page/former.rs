@@ -1,18 +1,18 @@
-//! Finds out whether a deck's own templates and scripts were made for an earlier version of Synod,
-//! and says what to write instead.
+//! Detects custom templates and scripts that were written for an earlier version of Synod, and
+//! suggests replacements.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::page::built_in::{self, TemplateFiles};
 use crate::words::Words;
 use std::sync::Arc;
 
-/// The deck's own files.
+/// Returns the files that the deck adds or overrides.
 fn own(files: &TemplateFiles) -> impl Iterator<Item = (&String, &Arc<Source>)> {
     files.iter().filter(|(_, file)| !built_in::is_ours(file))
 }
 
-/// Whether a deck's own templates or scripts look for the pages of slides by their numbers only.
-/// For earlier versions, there were no other names.
+/// Whether custom templates or scripts assume that pages are named by number, as they all were in
+/// earlier versions.
 pub fn knows_only_numbers(files: &TemplateFiles) -> bool {
     own(files).any(|(path, file)| match path.as_str() {
         "page.html" | "overview.html" => !file.text.contains("deck.pages"),
@@ -21,17 +21,17 @@ pub fn knows_only_numbers(files: &TemplateFiles) -> bool {
     })
 }
 
-/// The styles that were once in `style/slide.css`.
+/// The style sheets that were split off `style/slide.css`.
 pub const PARTS_OF_SLIDE_STYLE: [&str; 6] =
     ["cover", "explore", "footer", "parts", "pictured", "playing"];
 
-/// Whether a deck's own `style/slide.css` also has the rules that are now in files of their own.
-/// Copies of the file as it is now name these files in a comment.
+/// Whether a custom `style/slide.css` predates that split, and so has the rules of those style
+/// sheets itself. The current file names them in a comment, which its copies are recognized by.
 pub fn has_whole_slide_style(files: &TemplateFiles) -> bool {
     own(files).any(|(path, file)| path == "style/slide.css" && !file.text.contains("cover.css"))
 }
 
-/// Warns about each `words.NAME` in a deck's own templates that stands for no text.
+/// Warns about each `words.NAME` in a custom template that is not defined.
 pub fn warn(files: &TemplateFiles, words: &Words, diagnostics: &mut Diagnostics) {
     let known = words.all();
     let templates = own(files).filter(|(path, _)| path.ends_with(".html"));
@@ -44,6 +44,7 @@ pub fn warn(files: &TemplateFiles, words: &Words, diagnostics: &mut Diagnostics)
         let rest = &source.text[start..];
         let is_part = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
         let name = &rest[..rest.find(|letter| !is_part(letter)).unwrap_or(rest.len())];
+        // `slide.words.x` and `keywords.x` do not refer to the global variable `words`.
         let is_whole = !source.text[..at].ends_with(|letter| is_part(letter) || letter == '.');
 
         if is_whole && !name.is_empty() && !known.contains_key(name) {

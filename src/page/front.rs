@@ -17,7 +17,8 @@ use crate::table::keyed::Placed;
 use tera::Value;
 
 impl Pages<'_> {
-    /// The card of the deck. `scenes` has one entry per slide, and `chosen` is the scene to show.
+    /// Builds the deck's card for the front page. `scenes` has one entry per slide, and `featured`
+    /// is the scene to animate.
     pub fn card(&self, scenes: &[Option<&Scene>], chosen: Option<&Scene>) -> Card {
         let settings = &self.deck.settings;
         let words = &self.templates.words;
@@ -26,6 +27,7 @@ impl Pages<'_> {
         let picture = self.series.and_then(|series| {
             let told = chosen.and_then(|scene| Some((scene, scene.play.as_ref()?)));
             let moving = told.map(|(scene, play)| {
+                // All cards share one page, so their animations need distinct names.
                 let name = format!("d{}", series.nth);
                 animation::preview(scene, play, self.looks, &name)
             });
@@ -58,7 +60,7 @@ impl Pages<'_> {
         }
     }
 
-    /// The time it takes to read every slide and watch every story, in minutes.
+    /// Estimates the time to read every slide and watch every story, in minutes.
     fn minutes(&self, scenes: &[Option<&Scene>]) -> u64 {
         let slides = self.deck.slides.iter().zip(scenes).map(|(slide, scene)| {
             let play = scene.and_then(|scene| scene.play.as_ref());
@@ -74,13 +76,13 @@ impl Pages<'_> {
     }
 }
 
-/// The address of the first page of the deck in `folder`.
+/// Returns the URL of the first page of the deck in `folder`.
 fn first_page(folder: &str) -> String {
     format!("{}/index.html", encoded(folder))
 }
 
-/// The decks that `card` asks its readers to know, as far as they are among those `before` it. Adds
-/// a warning to `diagnostics` for each of the others.
+/// Looks up the prerequisites of `card` among `earlier_decks`, and warns about each one that is
+/// missing.
 fn needed<'a>(
     card: &Card,
     before: &'a [(String, Card)],
@@ -104,8 +106,8 @@ fn needed<'a>(
     needed
 }
 
-/// Makes the front page from the folder and the card of each deck. `None` if the template cannot be
-/// filled; the reason is added to `diagnostics`.
+/// Renders the front page from the folder and the card of each deck. If rendering fails, adds the
+/// error to `diagnostics` and returns `None`.
 pub fn page(
     templates: &Templates,
     title: &str,

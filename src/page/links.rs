@@ -1,12 +1,12 @@
-//! Turns links between the pages of a deck into links that work in a document.
+//! Rewrites links between the pages of a deck so that they work in a single document.
 
 use std::collections::BTreeSet;
 
-/// How a link to another page begins.
+/// The start of a link, up to its target.
 const LINK: &str = "<a href=\"";
 
-/// Text in which links to slides lead to their places in this text, if they have one there:
-/// `lock.html#beat=2` becomes `#lock.html`.
+/// Turns links to slides into links to their anchors, if `html` has them: `lock.html#beat=2`
+/// becomes `#lock.html`.
 pub fn within(text: &str) -> String {
     let ids = text.split(" id=\"").skip(1);
     let ids: BTreeSet<&str> = ids.filter_map(|rest| rest.split('"').next()).collect();
@@ -18,8 +18,8 @@ pub fn within(text: &str) -> String {
     })
 }
 
-/// A page whose links to other pages of the deck lead to the address of the deck. Without one, they
-/// lead nowhere: a document has no pages beside it.
+/// Makes links to other pages of the deck absolute. If `base_url` is empty, disables them, because
+/// a standalone document has no pages beside it.
 pub fn to_web(page: &str, address: &str) -> String {
     changed(page, |target| {
         let is_page = !target.contains(':') && !target.starts_with('#');
@@ -30,7 +30,8 @@ pub fn to_web(page: &str, address: &str) -> String {
     })
 }
 
-/// Text in which `change` has replaced the beginning of links, up to the end of their target.
+/// Calls `rewrite` with the target of each link. Its result, if any, replaces the link from `<a` to
+/// the end of the target.
 fn changed(text: &str, change: impl Fn(&str) -> Option<String>) -> String {
     let mut parts = text.split(LINK);
     let mut all = parts.next().unwrap_or_default().to_string();

@@ -1,7 +1,9 @@
-//! Turns the text of a protocol into the listing on a page. Roles and `channels keep order` appear
-//! as written, with one `<p>` per line and each rule in a `<div>`, in the order of the wire form.
-//! Lines that the scene leaves out are struck out. Lines that readers may switch carry their label:
-//! `<code data-line='adopt'>`. Lines that are `off`, and that nobody has put in, are not there.
+//! Turns the source of a protocol into the listing on a page.
+//!
+//! Roles and `channels keep order` appear as written, with one `<p>` per line and each rule in a
+//! `<div>`, in the order of the wire form. Lines that the scene disables are struck out. Lines that
+//! readers may toggle carry their label: `<code data-line='adopt'>`. Lines that are `off` are
+//! omitted, unless the scene enables them or lets readers do so.
 
 use crate::deck::code::coloured;
 use crate::draw::look::Looks;
@@ -11,8 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::iter;
 use std::ops::RangeInclusive;
 
-/// The roles of `program` as HTML. The lines labelled in `without` are struck out, and those in
-/// `switches` can be struck out by readers.
+/// Renders the roles of `program` as HTML. Lines with a label in `disabled` are struck out, and
+/// readers can toggle those with a label in `switches`.
 pub fn listing(
     program: &Program,
     without: &[LabelId],
@@ -47,12 +49,13 @@ pub fn listing(
 
     let mut html = String::new();
     let (mut in_role, mut start) = (false, 0);
-    // The line on which the rule ends that is being written, and whether an absent one was before.
+    // The last line of the open rule, and whether the previous line ended an omitted one.
     let (mut open, mut is_after_absent) = (None, false);
     for (nth, line) in text.lines().enumerate() {
         let range = start..start + line.len();
         start = ends_of_lines.get(nth).map_or(text.len(), |end| end + 1);
 
+        // An unindented line begins a top-level declaration.
         if !line.is_empty() && !line.starts_with([' ', '#']) {
             in_role = line.starts_with("role ") || order == Some(nth);
         }
@@ -64,12 +67,12 @@ pub fn listing(
         let is_absent = labels.iter().any(is_absent);
 
         if ends[nth] > 0 {
-            // Scripts find a rule by its position, so an absent one has its place, too.
+            // Scripts look up a rule by index, so an omitted rule still gets its element.
             html.push_str(if is_absent { "<div hidden>" } else { "<div>" });
             open = Some(ends[nth]);
         }
 
-        // The empty line below an absent rule goes with it.
+        // The blank line below an omitted rule is omitted with it.
         let goes = is_absent || is_after_absent && line.trim().is_empty();
         if !goes {
             let coloured = coloured(&program.source, range, class_of);
@@ -89,7 +92,8 @@ pub fn listing(
     html
 }
 
-/// A line in its colours, which may be struck out, or carry the labels by which readers switch it.
+/// Renders one highlighted line, struck out if it is disabled, and with its labels if readers can
+/// toggle it.
 fn shown(
     program: &Program,
     coloured: &str,
@@ -120,7 +124,7 @@ fn shown(
     }
 }
 
-/// What we know about the lines of a listing.
+/// The extent of each rule and the labels of each line, by line number.
 struct Lines {
     /// For each line on which a rule begins, the last line of that rule; otherwise 0.
     ends: Vec<usize>,
@@ -129,7 +133,8 @@ struct Lines {
 }
 
 impl Lines {
-    /// Collects this for a program of `count` lines; `line_of` turns an offset into a line.
+    /// Collects the information for a program of `n_lines` lines. `line_of` maps a byte offset to
+    /// its line.
     fn of(program: &Program, line_of: &dyn Fn(usize) -> usize, count: usize) -> Lines {
         let mut ends = vec![0; count + 1];
         let mut labels: BTreeMap<usize, BTreeSet<LabelId>> = BTreeMap::new();
@@ -170,7 +175,7 @@ impl Lines {
     }
 }
 
-/// The offset of the last guard or statement of a rule.
+/// Returns the offset at which the last guard or statement of a rule starts.
 fn last(rule: &Rule) -> usize {
     let guards = rule.guards.iter().map(|guard| guard.range.start);
     let body = rule.body.iter().map(end);
@@ -178,7 +183,7 @@ fn last(rule: &Rule) -> usize {
     last.max(rule.range.start)
 }
 
-/// The offset of the last statement inside a statement, or of the statement itself.
+/// Returns the offset at which the last nested statement starts, or else the statement itself.
 fn end(statement: &Statement) -> usize {
     let mut last = 0;
     visit::statements(std::slice::from_ref(statement), &mut |inner| {

@@ -1,4 +1,4 @@
-//! Turns the words and pictures of a deck into self-contained HTML pages.
+//! Turns the texts and pictures of a deck into self-contained HTML pages.
 
 pub mod built_in;
 pub mod contents;
@@ -26,16 +26,17 @@ pub mod talk;
 pub mod templates;
 pub mod wire;
 
-/// The media query for windows that are upright, narrow or low, where the roles of a picture are
-/// arranged in rows. `style/slide.css` has the same limits. A browser from 2021 understands no `or`
-/// and no `not` in a query, so there are none.
+/// The media query for portrait, narrow or short windows, where the roles of a picture are laid out
+/// in rows. `style/slide.css` has the same breakpoints. None of these queries uses `or` or `not`,
+/// which browsers from 2021 do not support.
 pub const UPRIGHT: &str = "(max-aspect-ratio: 19/20), (max-width: 39.99rem), (max-height: 30rem)";
-/// The media query for windows that are neither upright nor wide.
+/// The media query for windows that are not [`MEDIA_PORTRAIT`]. Its user adds an upper bound on the
+/// aspect ratio to exclude [`MEDIA_WIDE`].
 pub const SQUARE: &str =
     "(min-aspect-ratio: 19/20) and (min-width: 40rem) and (min-height: 30.01rem)";
-/// The media query for wide windows.
+/// The media query for wide windows, such as projectors and laptops.
 pub const WIDE: &str = "(min-aspect-ratio: 29/20) and (min-height: 30.01rem)";
-/// The media query for low windows, where the text is beside the picture.
+/// The media query for short landscape windows, where the text is beside the picture.
 pub const LOW: &str = "(max-height: 30rem) and (min-aspect-ratio: 4/3)";
 /// The media query for windows in which the Explore panel is beside the picture.
 pub const ROOMY: &str = "(min-aspect-ratio: 5/4) and (min-width: 48rem) and (min-height: 30.01rem)";

@@ -1,21 +1,22 @@
-//! Turns a style into one that browsers of the last five years can show.
+//! Adds fallbacks to a style sheet, so that it works in browsers of the last five years.
 //!
-//! A browser leaves out a declaration that it does not know, but only if there is no variable in
-//! it. With a variable, the declaration takes effect, means nothing, and colours turn black. So
-//! each rule that uses something new is followed by what it means in older words, for browsers that
-//! need them. This also works for the themes and styles of a deck's own.
+//! A browser ignores a declaration that it cannot parse, but only if it contains no `var()`. With a
+//! variable, the declaration wins the cascade and only then turns out to be invalid, so colours
+//! turn black. Each rule that uses a new feature is therefore followed by an equivalent under
+//! `@supports not`. This also works for a deck's custom themes and styles.
 
 use crate::draw::css::{self, Rule};
 use crate::draw::theme;
 use cssparser::Token;
 use std::fmt::Write;
 
-/// What a browser may lack: a declaration that tests for it, and a function that says a declaration
-/// without it, if it is affected.
+/// A CSS feature that a browser may lack: its `@supports` condition, and a function from a property
+/// and its value to a fallback declaration, if they use the feature.
 type Feature = (&'static str, fn(&str, &str) -> Option<String>);
 
+/// The features with fallbacks, each below the first browser versions that support it.
 const FEATURES: [Feature; 6] = [
-    // Chrome 123, Firefox 120, Safari 17.5. See `scheme`.
+    // Chrome 123, Firefox 120, Safari 17.5. See `color_scheme_fallback`.
     ("color:light-dark(red,red)", |name, value| {
         let [light, dark] = value.contains("light-dark(").then(|| theme::modes(value))?;
         Some(format!(
@@ -49,7 +50,8 @@ const FEATURES: [Feature; 6] = [
     }),
 ];
 
-/// Selectors that a browser may lack. It then drops the whole rule, with all other selectors.
+/// Selectors that a browser may not support. It then drops the whole rule, even for the other
+/// selectors in the list.
 const SELECTORS: [&str; 6] = [
     ":has(",          // Chrome 105, Firefox 121, Safari 15.4
     ":dir(",          // Chrome 120, Safari 16.4
@@ -62,7 +64,7 @@ const SELECTORS: [&str; 6] = [
 /// The at-rules that contain rules.
 const GROUPS: [&str; 5] = ["@media", "@supports", "@container", "@layer", "@scope"];
 
-/// A style, with rules for browsers that lack something it uses.
+/// Returns the style sheet with fallback rules for browsers that lack a feature it uses.
 pub fn with_fallbacks(style: &str) -> String {
     let mut all = String::with_capacity(style.len() * 5 / 4);
 
@@ -74,6 +76,7 @@ pub fn with_fallbacks(style: &str) -> String {
     {
         match block {
             Some(block) if GROUPS.iter().any(|group| prelude.starts_with(group)) => {
+                // `block` is a slice of `text`, so the pointers give its offset.
                 let start = block.as_ptr() as usize - text.as_ptr() as usize;
                 let end = start + block.len();
                 all.extend([&text[..start], &with_fallbacks(block), &text[end..]]);
@@ -96,7 +99,7 @@ pub fn with_fallbacks(style: &str) -> String {
     all
 }
 
-/// A list of selectors as several lists, so that one that a browser lacks stands alone.
+/// Splits a selector list so that each selector that may be unsupported gets a rule of its own.
 fn separated(selectors: &str) -> Vec<String> {
     let is_newer = |selector: &&str| SELECTORS.iter().any(|newer| selector.contains(newer));
     if !is_newer(&selectors) {
@@ -111,7 +114,7 @@ fn separated(selectors: &str) -> Vec<String> {
     known.into_iter().chain(newer).collect()
 }
 
-/// Writes what a rule means in older words.
+/// Appends the fallbacks for one rule to `output`.
 fn fall_back(selectors: &str, block: &str, all: &mut String) {
     let declarations = css::declarations(block);
 
@@ -146,9 +149,9 @@ fn fall_back(selectors: &str, block: &str, all: &mut String) {
     }
 }
 
-/// Stands for a `color-scheme` in browsers that have no `light-dark()`. Of the variables
-/// `--if-light` and `--if-dark`, one is empty, and the other one is not set, so that
-/// `var(--if-dark, X)` is X.
+/// Returns rules that emulate `color-scheme` in browsers without `light-dark()`. The variable for
+/// the inactive scheme is empty. The one for the active scheme is `initial`, which counts as unset,
+/// so that in dark mode `var(--if-light, A) var(--if-dark, B)` is `B`.
 fn scheme(selectors: &str, schemes: &str) -> String {
     let [light, dark] = [
         "--if-light:initial;--if-dark: ",
@@ -163,7 +166,8 @@ fn scheme(selectors: &str, schemes: &str) -> String {
     }
 }
 
-/// The colour with the larger share in a mixture, such as `in srgb, red 10%, blue`.
+/// Returns the colour with the larger share, given the arguments of a `color-mix()` such as
+/// `in srgb, red 10%, blue`.
 fn main_colour(parts: &[String]) -> String {
     let colours: Vec<(String, Option<f64>)> =
         parts.iter().skip(1).map(|part| with_share(part)).collect();
@@ -181,7 +185,8 @@ fn main_colour(parts: &[String]) -> String {
     }
 }
 
-/// A colour and its share, which stands after or before it.
+/// Splits an argument of `color-mix()` into its colour and its percentage, which may come in either
+/// order.
 fn with_share(part: &str) -> (String, Option<f64>) {
     let share = |word: &str| word.strip_suffix('%')?.parse::<f64>().ok();
     match (part.rsplit_once(' '), part.split_once(' ')) {

@@ -1,24 +1,24 @@
-//! Turns the order of the slides into the two lists by which every page finds any other one.
-//! `web/reader/deck.js` reads them.
+//! Encodes the order of the slides as the two lists with which a page finds any other page.
+//! `web/reader/deck.js` decodes them.
 //!
-//! Each page has both lists. If they grew with the deck, all pages together would grow with its
-//! square, so whatever is regular in them is left out.
+//! Every page contains both lists. If they grew with the deck, the total size would be quadratic,
+//! so regular runs are compressed.
 
 use crate::deck::slides::Slide;
 
-/// The least number of slides for which the short form is worth it.
+/// The minimum number of slides in a run that is worth compressing.
 const REGULAR_MIN: usize = 4;
 
-/// How the lists are written.
+/// The encoding of the lists.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Form {
-    /// With steps between states, and with only a count for pages that are called by their states.
+    /// Ranges may have a step, and runs of pages named after their states are just counted.
     Short,
-    /// Without either, because the templates and scripts of a deck may not know them.
+    /// Uses neither, because a deck's custom templates and scripts may not understand them.
     Long,
 }
 
-/// The states of the slides in order, as ranges that may have a step: `0-3,7,4,10-90/10`.
+/// Encodes the states of the slides in order, as ranges with an optional step: `0-3,7,4,10-90/10`.
 pub fn states(slides: &[Slide], form: Form) -> String {
     let states: Vec<u32> = slides.iter().map(|slide| slide.state).collect();
     let mut ranges = Vec::new();
@@ -45,8 +45,8 @@ pub fn states(slides: &[Slide], form: Form) -> String {
     ranges.join(",")
 }
 
-/// The names of all pages without the ending, or nothing if all but the first are called by their
-/// states. `+20` stands for twenty of those.
+/// Encodes the file names of all pages without the extension. `+20` stands for twenty pages named
+/// after their states. Empty if all but the first are named that way.
 pub fn names(slides: &[Slide], form: Form) -> String {
     let has_no_name = |slide: &Slide| slide.former_page.is_none();
     if slides.iter().all(has_no_name) {

@@ -1,4 +1,4 @@
-//! Turns a deck into its overview, where a browser finds the words of every slide.
+//! Turns a deck into its overview page, where the browser's search finds the text of every slide.
 
 use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
@@ -9,7 +9,7 @@ use crate::page::slide::{Pages, text_style};
 use crate::scene::Scene;
 use tera::Value;
 
-/// Makes the overview; `scenes` has one entry per slide.
+/// Renders the overview. `scenes` has one entry per slide.
 pub fn overview(
     pages: &Pages<'_>,
     scenes: &[Option<&Scene>],
@@ -46,6 +46,7 @@ fn small(pages: &Pages<'_>, slide: &Slide, scene: Option<&Scene>) -> SmallSlide 
 
     SmallSlide {
         state: slide.number,
+        // A state above the last slide's number cannot be confused with any displayed number.
         row: Some(slide.state).filter(|state| *state > pages.words.last),
         page: slide.page.clone(),
         heading: pages.heading(slide).to_string(),
@@ -54,7 +55,7 @@ fn small(pages: &Pages<'_>, slide: &Slide, scene: Option<&Scene>) -> SmallSlide 
     }
 }
 
-/// Everything that a slide says in words, besides its heading: first what is there at once.
+/// Returns all text of a slide except its heading, starting with what is visible at once.
 fn words(slide: &Slide, scene: Option<&Scene>) -> String {
     let is_visible = slide.opacity > 0.0;
     let caption = is_visible.then_some(slide.caption.text.as_str());
@@ -62,6 +63,7 @@ fn words(slide: &Slide, scene: Option<&Scene>) -> String {
 
     let play = scene.and_then(|scene| scene.play.as_ref());
     let beats = play.into_iter().flat_map(|play| &play.story.beats);
+    // Answers are Markdown, whose markers are not displayed.
     let answers: Vec<String> = play
         .into_iter()
         .flat_map(|play| &play.answers)

@@ -1,8 +1,8 @@
-//! Turns slides into what is printed: each slide, and its story as one picture per sentence.
+//! Turns slides into their print version: each slide, and its story as one picture per sentence.
 //!
-//! The page of a slide with a scene contains this for its own slide. One more document contains it
-//! for the whole deck, with every step of each story as a space-time diagram. At its top, readers
-//! can choose to print only the slides, several to a sheet or with notes: the style does the rest.
+//! The page of a slide with a scene contains its own print version. `print.html` contains that of
+//! the whole deck, with every step of each story as a space-time diagram. At its top, readers can
+//! choose slides only, several per sheet, or with notes; CSS does the rest.
 
 use crate::diagnostic::Diagnostics;
 use crate::draw::lanes::{self, Piece};
@@ -23,8 +23,8 @@ const FRAMES_MAX: usize = 4;
 const STEPS_MAX: usize = 5;
 
 impl Pages<'_> {
-    /// Makes the printable document, with speaker notes if `has_notes`; `scenes` has one entry per
-    /// slide.
+    /// Renders the printable document, with speaker notes if `has_notes`. `scenes` has one entry
+    /// per slide.
     pub fn paper(
         &self,
         scenes: &[Option<&Scene>],
@@ -48,6 +48,7 @@ impl Pages<'_> {
         Some(seal(page))
     }
 
+    /// Returns the CSS for the print version of the whole deck.
     pub(super) fn paper_style(&self, scenes: &[Option<&Scene>]) -> String {
         let text = self.text_style_of_all(scenes);
         let logo = if self.deck.logo.is_empty() {
@@ -69,7 +70,7 @@ impl Pages<'_> {
         self.templates.styles.with(&names) + &self.deck.logo
     }
 
-    /// The name of the style that the texts of the deck need besides that of words.
+    /// Returns the name of the style sheet for rich text if any text in the deck needs it, or `""`.
     pub(super) fn text_style_of_all(&self, scenes: &[Option<&Scene>]) -> &'static str {
         let slides = self.deck.slides.iter().zip(scenes);
         let texts = slides.flat_map(|(slide, scene)| slide::texts(slide, *scene));
@@ -81,6 +82,7 @@ impl Pages<'_> {
         slide::text_style(texts.chain(notes))
     }
 
+    /// Builds the print version of every slide, with the diagrams of their stories.
     pub(super) fn sheets(&self, scenes: &[Option<&Scene>], has_notes: bool) -> Vec<Sheet<'_>> {
         scenes
             .iter()
@@ -104,8 +106,9 @@ impl Pages<'_> {
             .collect()
     }
 
-    /// The same as [`Pages::sheet`], for the page of the slide. That page only shows it while its
-    /// script runs, and so with its style.
+    /// Like [`PageRenderer::build_sheet`], but smaller, for the slide's own page. That page shows
+    /// the sheet only while its script runs, and so with its CSS, which makes presentation
+    /// attributes redundant.
     pub(super) fn styled_sheet(&self, nth: usize, scene: &Scene) -> Sheet<'_> {
         let mut sheet = self.sheet(nth, Some(scene));
         sheet.picture = sheet.picture.as_deref().map(styled);
@@ -118,7 +121,7 @@ impl Pages<'_> {
         sheet
     }
 
-    /// The `nth` slide on paper, with a picture for each sentence of its story.
+    /// Builds the print version of a slide, with a picture for each sentence of its story.
     pub(super) fn sheet(&self, nth: usize, scene: Option<&Scene>) -> Sheet<'_> {
         let slide = &self.deck.slides[nth];
         let (caption, images) = slide::shown(slide, scene);
@@ -153,7 +156,7 @@ impl Pages<'_> {
     }
 }
 
-/// What a style overrides in a picture, and what only scripts read.
+/// The SVG attributes that CSS overrides, or that only scripts read.
 const UNNEEDED: [&str; 6] = [
     "data-between",
     "data-register",
@@ -163,13 +166,14 @@ const UNNEEDED: [&str; 6] = [
     "text-anchor",
 ];
 
-/// A picture without these attributes.
+/// Removes [`REDUNDANT_ATTRIBUTES`] from an SVG picture.
 fn styled(picture: &str) -> String {
     let mut styled = String::with_capacity(picture.len());
     let mut from = 0;
 
     for at in memmem::find_iter(picture.as_bytes(), "=\"") {
-        // This may also be the end of a value that has been left out.
+        // A match can also be the end of a value that was just removed, so the range may be
+        // reversed.
         let before = picture.get(from..at).unwrap_or_default();
         if let Some((kept, name)) = before.rsplit_once(' ')
             && UNNEEDED.contains(&name)
@@ -183,7 +187,7 @@ fn styled(picture: &str) -> String {
     styled + &picture[from..]
 }
 
-/// A scene on paper.
+/// Draws the print version of a scene.
 fn printed(scene: &Scene, looks: &Looks) -> Printed {
     Printed {
         picture: Some(stage::on_paper(scene, looks)),
@@ -192,13 +196,13 @@ fn printed(scene: &Scene, looks: &Looks) -> Printed {
     }
 }
 
-/// The story of a scene, if it tells one.
+/// Returns the play of a scene if it has a story.
 fn play_of(scene: &Scene) -> Option<&Play> {
     let play = scene.play.as_ref();
     play.filter(|play| !play.story.beats.is_empty())
 }
 
-/// The story of a scene as pictures.
+/// Draws a story as one picture per beat.
 fn story(scene: &Scene, play: &Play, looks: &Looks) -> SheetPlay {
     let pictures = stage::frames(scene, looks, &frames::frames(scene, play));
     let mut frames: Vec<SheetFrame> = pictures
@@ -220,7 +224,7 @@ fn story(scene: &Scene, play: &Play, looks: &Looks) -> SheetPlay {
     }
 }
 
-/// Every step of a story as a diagram. `number` is that of its slide.
+/// Draws every step of a story as a space-time diagram, split over sheets.
 fn parts(number: u32, play: &Play, looks: &Looks) -> Vec<SheetPart> {
     let story = describe::story(play);
     let pieces = lanes::on_paper(play, looks, &story, &format!("lanes-{number}"));

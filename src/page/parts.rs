@@ -1,23 +1,25 @@
-//! Decides which parts of the player a page has: its script, and the style `parts.css`.
+//! Decides which optional features of the player a page includes, in its script and as the style
+//! sheet `parts.css`.
 //!
 //! There are three scripts: `basic` for most slides, `lists` with what
 //! `web/player/simulation/lists.js` adds, and `player` with everything in `web/player/parts.js`.
 
 use crate::scene::Scene;
 
-/// The names of everything in a program that needs `lists.js`.
+/// The names of all program nodes that need `lists.js`, as they are serialized.
 const LISTS: [&str; 19] = [
     "Agree", "Append", "Carried", "Cut", "Field", "First", "From", "IsIn", "Item", "Join", "Last",
     "List", "Put", "Range", "Record", "Rest", "Table", "UnderWay", "Ways",
 ];
 
-/// The name of the script for a slide with this scene, which a page contains as `json`.
+/// Returns the name of the smallest bundle that can play a slide. `scene_json` is the wire form of
+/// its scene, if that plays.
 pub fn script(scene: Option<&Scene>, json: Option<&str>) -> &'static str {
     let Some(json) = json else {
         return "reader";
     };
 
-    // A text may happen to have one of these names. Then the page has more than it needs.
+    // A string may happen to equal one of these names. The page then just gets a larger bundle.
     let has_lists = || {
         LISTS
             .iter()

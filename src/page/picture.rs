@@ -8,8 +8,8 @@ use crate::page::templates::Templates;
 use crate::scene::Scene;
 use crate::scene::play::Play;
 
-/// Draws a scene's story as an SVG that plays by itself, in the colours of the deck. Its title is
-/// that of the slide that shows it.
+/// Renders a scene's story as an animated SVG in the colours of the deck. Its title is that of the
+/// first slide with the scene.
 pub fn picture(
     deck: &Deck,
     scene: &Scene,

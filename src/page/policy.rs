@@ -1,9 +1,9 @@
-//! Turns the scripts and styles of a page into a content security policy that allows these and
-//! nothing else.
+//! Turns the scripts and styles of a page into a content security policy (CSP) that allows these
+//! and nothing else.
 //!
-//! The policy is part of the page and is filled in last, because it contains hashes of the exact
-//! text of each script and style. We know what our own templates contain. To find out what those of
-//! an author put into a page, the page has to be parsed.
+//! The policy is part of the page and is inserted last, because it contains hashes of the exact
+//! text of each script and style. The contents of the built-in templates are known. With custom
+//! templates, the page has to be parsed to find them.
 
 use crate::page::contents::{Contents, text_of};
 use base64::Engine;
@@ -20,12 +20,12 @@ use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 use tera::Value;
 
-/// The placeholder that templates write into the policy's `<meta>`, and that [`seal`] replaces. It
-/// begins with a control character, which is not allowed in the files of a deck, so no text by an
-/// author can be mistaken for it.
+/// The placeholder that templates write into the policy's `<meta>`, and that [`insert_policy`]
+/// replaces. It begins with a control character, which is not allowed in the files of a deck, so no
+/// text by an author can be mistaken for it.
 pub const PLACEHOLDER: &str = "\u{1}policy";
 
-/// Whether a page, or a part of it, has the `<meta>` for its policy.
+/// Whether the first placeholder in a page, or in a chunk of it, is inside the policy's `<meta>`.
 pub fn has_place(page: &str) -> bool {
     let before = page.split_once(PLACEHOLDER);
     let before = before.map_or("", |(before, _)| before);
@@ -33,11 +33,11 @@ pub fn has_place(page: &str) -> bool {
     tag.starts_with("meta") && tag.contains("content-security-policy")
 }
 
-/// A page whose policy is still to be filled in.
+/// A rendered page that still has the placeholder for its policy.
 pub struct Unsealed {
     /// The page.
     pub html: Contents,
-    /// What its policy allows.
+    /// The scripts and styles that its policy has to allow.
     pub code: Code,
 }
 
@@ -45,18 +45,19 @@ pub struct Unsealed {
 pub struct Sealed {
     /// The page.
     pub html: Contents,
-    /// What its policy allows, which a page around it has to allow, too.
+    /// The scripts and styles that its policy allows. A page that embeds it has to allow them, too.
     code: Code,
 }
 
-/// Fills in the policy of a page.
+/// Replaces the placeholder in a page with its policy.
 pub fn seal(page: Unsealed) -> Sealed {
     let policy = policy([&page.code].into_iter());
     filled(page, &policy)
 }
 
-/// Does the same for a page that shows other pages in frames: either pages from its own folder, or
-/// `inner`, which it contains as text and whose styles and scripts it must therefore allow too.
+/// Like [`insert_policy`], for a page that shows other pages in frames: either pages from its own
+/// folder, or `embedded`. It contains those as text, and their frames inherit its policy, so it
+/// must allow their styles and scripts too.
 pub fn seal_around(page: Unsealed, inner: &[&Sealed]) -> Sealed {
     let inner = inner.iter().map(|page| &page.code);
     let policy = policy([&page.code].into_iter().chain(inner)) + "; frame-src 'self'";
@@ -77,7 +78,7 @@ fn policy<'c>(all: impl Iterator<Item = &'c Code> + Clone) -> String {
     )
 }
 
-/// The CSP source expression that allows an inline script or style with this content.
+/// Returns the CSP hash source that allows an inline script or style with this content.
 pub fn source(content: &str) -> String {
     // A browser turns every line ending into a line feed before it computes the hash.
     let content = content.replace("\r\n", "\n").replace('\r', "\n");
@@ -87,16 +88,16 @@ pub fn source(content: &str) -> String {
     )
 }
 
-/// The number of texts whose sources are remembered.
+/// The capacity of a [`HashCache`].
 const KNOWN_MAX: usize = 64;
 
-/// The sources of the scripts and styles that were on the last pages, because most are on many.
+/// An LRU cache of the hashes of scripts and styles, most of which are on many pages.
 #[derive(Default)]
 pub struct KnownSources(Mutex<Vec<(Value, String)>>);
 
 impl KnownSources {
-    /// The same as [`source`]. A text is recognized by its place in memory, where it stays as long
-    /// as it is remembered.
+    /// Returns [`csp_hash`] of `content`. Entries are compared by pointer, which is sound because
+    /// the cache keeps their strings alive.
     pub fn source(&self, content: &Value) -> String {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let is_same = |(text, _): &(Value, String)| std::ptr::eq(text_of(text), text_of(content));
@@ -106,7 +107,7 @@ impl KnownSources {
         };
         let source = found.1.clone();
 
-        // The one that was needed last is forgotten last.
+        // The most recently used entry is at the end, and is evicted last.
         known.push(found);
         if known.len() > KNOWN_MAX {
             known.remove(0);
@@ -115,10 +116,11 @@ impl KnownSources {
     }
 }
 
-/// The source expressions of elements and of attributes, each once, or `'none'`.
+/// Formats a CSP source list from the hashes of each page's elements and attributes, without
+/// duplicates. An empty list is `'none'`.
 fn sources<'c>(all: impl Iterator<Item = (&'c Vec<String>, &'c Vec<String>)> + Clone) -> String {
     let mut sources: Vec<&str> = Vec::new();
-    // With this, hashes are also valid for attributes.
+    // Without this keyword, hashes apply only to elements.
     if all.clone().any(|(_, attributes)| !attributes.is_empty()) {
         sources.push("'unsafe-hashes'");
     }
@@ -134,25 +136,25 @@ fn sources<'c>(all: impl Iterator<Item = (&'c Vec<String>, &'c Vec<String>)> + C
     }
 }
 
-/// What the policy of a page is about. Scripts and styles are given by their [`source`].
+/// The scripts and styles in a page, each as its [`csp_hash`], and its external resources.
 #[derive(Default)]
 pub struct Code {
-    /// `<script>` elements …
+    /// `<script>` elements.
     pub scripts: Vec<String>,
-    /// … and attributes such as `onclick`.
+    /// Event handler attributes, such as `onclick`.
     pub handlers: Vec<String>,
-    /// `<style>` elements …
+    /// `<style>` elements.
     pub styles: Vec<String>,
-    /// … and `style` attributes.
+    /// `style` attributes.
     pub attributes: Vec<String>,
-    /// The addresses of scripts, styles, images and frames, from which a page would load something.
-    /// Its policy does not allow that.
+    /// The URLs of the scripts, styles and media that the page tries to load. Its policy blocks
+    /// them.
     pub addresses: Vec<String>,
 }
 
 impl Code {
-    /// Adds the styles of the formulas in a page. Of all the texts in a deck, only formulas may
-    /// have any.
+    /// Adds the `style` attributes of the formulas in `html`. Of all texts in a deck, only formulas
+    /// may have any, so the rest need not be parsed.
     pub fn add_formulas(&mut self, page: &str) {
         let end = "</math>";
         let ends = memmem::find_iter(page.as_bytes(), end).map(|at| at + end.len());
@@ -166,13 +168,13 @@ impl Code {
         }
     }
 
-    /// Reads a whole page, as a browser would.
+    /// Collects the resources of a page with a browser's HTML tokenizer.
     pub fn of(page: &str) -> Code {
         let input = BufferQueue::default();
         input.push_back(StrTendril::from_slice(page));
         let tokenizer = Tokenizer::new(Reader::default(), TokenizerOpts::default());
 
-        // The reader never asks for a pause.
+        // The sink never suspends the tokenizer, so one call consumes all input.
         let _ = tokenizer.feed(&input);
         tokenizer.end();
         tokenizer.sink.code.into_inner()
@@ -191,7 +193,8 @@ impl Code {
                 (_, name) if name.starts_with("on") => {
                     self.handlers.push(source(&attribute.value));
                 }
-                // Frames are only used by the window of a talk, which may.
+                // Frames are not listed: only the presenter window has any, and its policy allows
+                // them.
                 ("script" | "img" | "audio" | "video" | "source" | "embed", "src")
                 | ("object", "data")
                     if !attribute.value.starts_with("data:") =>
@@ -211,7 +214,7 @@ impl Code {
 #[derive(Default)]
 struct Reader {
     code: RefCell<Code>,
-    /// The text of the script or style that is open, and whether it counts.
+    /// The text so far of the open script or style, if it needs a hash.
     open: RefCell<Option<String>>,
 }
 
@@ -228,6 +231,7 @@ impl TokenSink for Reader {
             }
             Token::TagToken(tag) if tag.kind == TagKind::StartTag => {
                 code.add_attributes(&tag);
+                // The tokenizer relies on its sink to say which elements contain raw text.
                 let kind = match &*tag.name {
                     "script" => RawKind::ScriptData,
                     "style" => RawKind::Rawtext,

@@ -1,23 +1,25 @@
-//! What chats and social networks show beside a link to a page: its address, a text and a picture.
+//! Turns a slide into the link preview that chats and social networks show: a URL, a text and an
+//! image.
 
 use crate::deck::slides::Slide;
 use crate::page::context::Preview;
 use crate::page::slide::Pages;
 
-/// The size of the pictures, in pixels. The large networks ask for it.
+/// The width of preview images, in pixels. The large networks recommend 1200 by 630.
 pub const WIDTH: u32 = 1200;
-/// Their height.
+/// The height of preview images, in pixels.
 pub const HEIGHT: u32 = 630;
 /// The maximum number of characters in the text.
 const LETTERS_MAX: usize = 200;
 
-/// The file with the picture of a page.
+/// Returns the file name of the preview image for the page with this file name.
 pub fn picture(page: &str) -> String {
     page.trim_end_matches("html").to_string() + "png"
 }
 
 impl Pages<'_> {
-    /// The preview of a slide. `None` if nobody knows where the deck will be.
+    /// Builds the link preview of a slide. `None` if the deck's URL is unknown, because previews
+    /// need absolute URLs.
     pub(super) fn preview(&self, slide: &Slide) -> Option<Preview> {
         let address = &self.deck.settings.address;
         if address.is_empty() {
@@ -30,6 +32,7 @@ impl Pages<'_> {
             &slide.caption.text
         };
 
+        // The headline would give away the answer to the question.
         let question = slide.question.text.as_str();
         let title = if question.is_empty() {
             self.heading(slide)

@@ -1,9 +1,8 @@
-//! The scripts in pages. They are bundles that `npm run bundle` makes from the modules in `web/`. A
-//! deck can replace them with its own files of the same names.
+//! Prepares the scripts of pages. They are bundles that `npm run bundle` makes from the modules in
+//! `web/`. A deck can override them with files of the same names.
 //!
-//! Each script is preceded by the words it needs in the deck's language: `words.undo` is `"Undo"`.
-//! The exceptions are the script that runs before a page is painted and the one of the printable
-//! document, which need none.
+//! Each script is prefixed with the translations that it uses: `words.undo` is `"Undo"`. The script
+//! that runs before the first paint and that of the printable document need none.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::page::built_in::{self, TemplateFiles};
@@ -14,11 +13,11 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use tera::Value;
 
-/// Texts that would end a script early or hide its end, even inside a string, each with an
-/// equivalent that is safe.
+/// Sequences that close a script early or hide its end tag, even inside a string, each with a safe
+/// equivalent.
 const ENDS: [(&str, &str); 2] = [("</script", "<\\/script"), ("<!--", "\\x3c!--")];
 
-/// The scripts that mention words.
+/// The scripts that use translations.
 const WITH_WORDS: [&str; 5] = ["reader", "basic", "lists", "player", "present"];
 
 /// The scripts by name: `reader` is `bundles/reader.js`. Each is prepared when the first page uses
@@ -30,7 +29,7 @@ pub struct Scripts {
 }
 
 impl Scripts {
-    /// The scripts among these files. Adds problems with a deck's own scripts to `diagnostics`.
+    /// Collects the scripts among `files`, and adds errors in custom scripts to `diagnostics`.
     pub fn new(
         files: &TemplateFiles,
         words: &Arc<Words>,
@@ -49,7 +48,8 @@ impl Scripts {
             scripts.insert(name.to_string(), (file.clone(), OnceLock::new()));
         }
 
-        // A player of the deck's own is on every page that plays.
+        // A custom player also replaces the smaller players, so that it is on every page that
+        // plays.
         let own = |path: &str| files.get(path).filter(|file| !built_in::is_ours(file));
         for part in ["basic", "lists"] {
             let is_own = own(&format!("bundles/{part}.js")).is_some();
@@ -64,7 +64,7 @@ impl Scripts {
         }
     }
 
-    /// The script with this name, ready to be put into a page.
+    /// Returns the script with this name, ready to be inlined.
     pub fn get(&self, name: &str) -> Value {
         let (file, script) = &self.files[name];
         let script = script.get_or_init(|| {
@@ -78,11 +78,11 @@ impl Scripts {
     }
 }
 
-/// A script preceded by the words that it mentions.
+/// Prefixes a script with the translations whose keys occur in it.
 fn with_words(script: &str, words: &Words) -> String {
     let mut words = words.all();
 
-    // Most names in a script are shorter than any word.
+    // Most identifiers in a minified script are shorter than any key, and need not be hashed.
     let shortest = words.keys().map(String::len).min().unwrap_or(0);
     let is_part = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
     let names = script.as_bytes().split(|byte| !is_part(byte));
@@ -92,7 +92,7 @@ fn with_words(script: &str, words: &Words) -> String {
     format!("globalThis.words={};{script}", embed::json(&words.into()))
 }
 
-/// Reports texts that would end a script early.
+/// Reports [`UNSAFE_SEQUENCES`] in a script.
 fn find_ends(source: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let text = source.text.to_ascii_lowercase();
     for (end, instead) in ENDS {

@@ -1,4 +1,5 @@
-//! Where a deck is in a series of decks, and how its pages link to the others.
+//! The position of a deck in a series of decks, and the URLs with which its pages link to the
+//! others.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
@@ -9,28 +10,30 @@ pub struct Series {
     pub nth: usize,
     /// The folder and the title of the next one, if there is one.
     pub next: Option<(String, String)>,
-    /// Where readers can change a copy of a page, whose name follows; empty if there is no studio.
+    /// The URL that opens a copy of the deck in the studio once a page name is appended; empty if
+    /// there is no studio.
     pub studio: String,
 }
 
-/// The studio lies beside the decks, in a folder with this name.
+/// The folder of the studio, next to those of the decks.
 pub const STUDIO: &str = "studio";
-/// The files of a deck that readers may change, beside its pages.
+/// The archive with the source files of an editable deck, next to its pages.
 pub const SOURCES: &str = "lesson.zip";
 
-/// Where the studio opens a copy of the deck in `folder`, at the page whose name follows.
+/// Returns the URL that opens a copy of the deck in `folder` in the studio. The caller appends a
+/// page name.
 pub fn copied(folder: &str) -> String {
     format!("../{STUDIO}/index.html#copy=../{}/", encoded(folder))
 }
 
-/// The characters of a folder's name that an address has in another form.
+/// Everything except the unreserved characters of URLs.
 const OTHERS: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'_')
     .remove(b'.')
     .remove(b'~');
 
-/// The name of a folder in an address.
+/// Percent-encodes the name of a folder for use in a URL.
 pub(super) fn encoded(name: &str) -> String {
     utf8_percent_encode(name, OTHERS).to_string()
 }

@@ -1,30 +1,31 @@
-//! Turns pages into their own texts and those that they have in common, so that a document with all
-//! of them contains each script, style and image once.
+//! Splits pages into their own text and the strings that they share, so that a document with all
+//! pages contains each script, style and image once.
 
 use memchr::memmem::Finder;
 use rustc_hash::{FxHashMap, FxHashSet};
 use serde_json::Value;
 use std::cmp::Reverse;
 
-/// How the address of an image begins, which is the value of an attribute.
+/// The start of an image's data URL, with the opening quote of its attribute.
 const IMAGE: &str = "\"data:";
 
-/// The texts that pages may have in common.
+/// A table of the strings that pages may share.
 pub struct SharedTexts<'t> {
     /// Scripts and styles.
     code: Vec<Finder<'t>>,
-    /// The addresses of images. There are too many to look for each in every page.
+    /// The data URLs of images. There are too many to search every page for each of them.
     images: FxHashSet<&'t str>,
-    /// Those that pages have used so far, in this order …
+    /// The shared strings found so far, in order of first use.
     used: Vec<&'t str>,
-    /// … and their positions.
+    /// The index of each string in `used`.
     positions: FxHashMap<&'t str, usize>,
-    /// The parts of each piece of a page so far. The large pieces are on many pages.
+    /// The cached result for each chunk so far. The large chunks are on many pages.
     parts: FxHashMap<&'t str, Vec<Value>>,
 }
 
 impl<'t> SharedTexts<'t> {
-    /// These scripts and styles, and the images in these texts.
+    /// Creates a table of the scripts and styles in `code`, and of the images in
+    /// `html_with_images`.
     pub fn new(
         code: impl Iterator<Item = &'t str>,
         with_images: impl Iterator<Item = &'t str>,
@@ -40,7 +41,8 @@ impl<'t> SharedTexts<'t> {
         }
     }
 
-    /// Splits the pieces of a page into its own texts, and positions in [`SharedTexts::used`].
+    /// Splits a page into a JSON array of literal strings and of indices into
+    /// [`SharedStrings::used_strings`].
     pub fn split(&mut self, pieces: impl Iterator<Item = &'t str>) -> Value {
         let mut all = Vec::new();
         for piece in pieces {
@@ -53,7 +55,7 @@ impl<'t> SharedTexts<'t> {
         all.into()
     }
 
-    /// The shared texts in the pages that have been split.
+    /// Returns the shared strings of the pages that have been split.
     pub fn used(&self) -> &[&'t str] {
         &self.used
     }
@@ -63,7 +65,7 @@ impl<'t> SharedTexts<'t> {
         let mut end = 0;
 
         for (at, shared) in self.find(text) {
-            // A short style may also be a part of a long one.
+            // A short style can occur inside a longer one that has already matched.
             if at < end {
                 continue;
             }
@@ -81,7 +83,7 @@ impl<'t> SharedTexts<'t> {
         parts
     }
 
-    /// All shared texts in a text, each with its place, in order.
+    /// Finds all shared strings in `text`, sorted by offset and then longest first.
     fn find(&self, text: &'t str) -> Vec<(usize, &'t str)> {
         let mut found: Vec<(usize, &str)> = images(text).collect();
         found.retain(|(_, image)| self.images.contains(image));
@@ -96,7 +98,7 @@ impl<'t> SharedTexts<'t> {
     }
 }
 
-/// The addresses of the images in some HTML, each with its place.
+/// Finds the data URLs in `html`, each with its offset.
 fn images(html: &str) -> impl Iterator<Item = (usize, &str)> {
     html.match_indices(IMAGE).filter_map(|(quote, _)| {
         let (address, _) = html[quote + 1..].split_once('"')?;

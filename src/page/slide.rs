@@ -1,4 +1,4 @@
-//! Turns slides and scenes into the HTML of a slide's page and of the overview.
+//! Turns a slide and its scene into the HTML of the slide's page.
 
 use crate::deck::Deck;
 use crate::deck::caption::Caption;
@@ -31,35 +31,35 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, OnceLock, PoisonError};
 use tera::Value;
 
-/// Makes the pages of one deck.
+/// Renders the pages of one deck.
 pub struct Pages<'a> {
     pub(super) deck: &'a Deck,
     pub(super) looks: &'a Looks,
     pub(super) words: DeckWords,
-    /// The same for templates.
+    /// `deck_context`, serialized once for all pages.
     filled: Value,
     pub(super) templates: &'a Templates,
     pub(super) series: Option<&'a Series>,
-    /// The pictures of each slide on paper, once they are drawn.
+    /// The print version of each slide's scene, drawn on first use.
     pub(super) printed: Vec<OnceLock<Printed>>,
-    /// The styles of slides so far. Most slides have the same one as many others.
+    /// The CSS of the slides so far. Many slides have the same.
     styles: Mutex<BTreeMap<SlideStyle, Value>>,
 }
 
-/// What the style of a slide consists of, besides what all slides of a deck have.
+/// The parts of a slide's CSS that vary within a deck.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct SlideStyle {
-    /// The names of the styles that it needs.
+    /// The names of the style sheets that it needs.
     parts: Vec<&'static str>,
-    /// The rules for its texts …
+    /// The generated rules for its texts.
     of_texts: String,
-    /// … and for its picture.
+    /// The generated rules for its picture.
     of_picture: String,
 }
 
 impl<'a> Pages<'a> {
-    /// Prepares to make the pages of `deck`. `series` is its position if it is one of several
-    /// decks, and `languages` are the others in which there is the same deck.
+    /// Creates a renderer for `deck`. `series` is its position if it is one of several decks, and
+    /// `languages` are its translations.
     pub fn new(
         deck: &'a Deck,
         looks: &'a Looks,
@@ -103,7 +103,7 @@ impl<'a> Pages<'a> {
         }
     }
 
-    /// Makes the page of the `nth` slide.
+    /// Renders the page of the slide at `index`.
     pub fn slide(
         &self,
         nth: usize,
@@ -119,8 +119,8 @@ impl<'a> Pages<'a> {
         Some(seal_around(page, &[]))
     }
 
-    /// Makes the page that an earlier version would have written for a slide. It leads on to the
-    /// one that there is now, with everything that a link says about the run.
+    /// Renders the page under the name that an earlier version gave to a slide. It redirects to the
+    /// current page, and keeps the query and the fragment, which describe the run.
     pub fn moved(&self, slide: &Slide, diagnostics: &mut Diagnostics) -> Option<Sealed> {
         let head = self.head(self.title(slide), "".into(), "".into());
         let words = MovedPage {
@@ -136,8 +136,8 @@ impl<'a> Pages<'a> {
         Some(seal(page))
     }
 
-    /// The data for the page of the `nth` slide. If its pictures contain styles, their sources are
-    /// added to `inside`.
+    /// Builds the template variables for the slide at `index`. If its pictures contain `<style>`
+    /// elements, their hashes are added to `style_hashes`.
     fn slide_page(
         &self,
         nth: usize,
@@ -165,7 +165,7 @@ impl<'a> Pages<'a> {
             .as_ref()
             .map(|picture| arrangements(picture, is_cover));
         if let Some(picture) = picture.as_mut().filter(|_| !casts.is_empty()) {
-            // It disappears together with its picture.
+            // The player may swap the picture for that of another cast, so its CSS must go with it.
             let style = of_picture.take().unwrap_or_default();
             picture.svg = with_style(&picture.svg, &style, inside);
         }
@@ -209,7 +209,7 @@ impl<'a> Pages<'a> {
         }
     }
 
-    /// The pictures with the casts that readers may choose, except for the scene's own.
+    /// Draws the scene with each other cast that readers may choose.
     fn other_casts(&self, scene: &Scene, inside: &mut Vec<String>) -> Vec<OtherCast> {
         let drawn = scene.other_casts().into_iter().filter_map(|nth| {
             let other = &scene.play.as_ref()?.turned[nth];
@@ -227,7 +227,8 @@ impl<'a> Pages<'a> {
         drawn.collect()
     }
 
-    /// The style of a page, with the rules for its texts and its picture.
+    /// Returns the CSS of a slide: the style sheets that it needs, and the generated rules for its
+    /// texts and its picture.
     fn style_of(
         &self,
         nth: usize,
@@ -277,7 +278,7 @@ impl<'a> Pages<'a> {
         })
     }
 
-    /// The text of a style, which all slides with this style share.
+    /// Concatenates the CSS for `style` once, so that all slides with this style share one string.
     fn written(&self, style: SlideStyle) -> Value {
         let mut known = self.styles.lock().unwrap_or_else(PoisonError::into_inner);
         let text = known.entry(style).or_insert_with_key(|style| {
@@ -291,15 +292,15 @@ impl<'a> Pages<'a> {
         nth == 0 && self.deck.slides[nth].title.text.is_empty()
     }
 
-    /// Whether a slide explains the signs in its picture: the first one that plays, except for the
-    /// cover.
+    /// Whether a slide shows the legend for its picture: the first one that plays does, not
+    /// counting the cover.
     fn has_hint(&self, nth: usize, scenes: &[Option<&Scene>]) -> bool {
         let plays =
             |nth| !self.is_cover(nth) && scenes[nth].is_some_and(|scene| scene.play.is_some());
         plays(nth) && !(0..nth).any(plays)
     }
 
-    /// The link to the start of the next deck, if there is one.
+    /// Returns the link to the start of the next deck, if there is one.
     fn next_deck(&self) -> Option<Onward> {
         let (folder, title) = self.series?.next.as_ref()?;
         let words = &self.templates.words;
@@ -309,7 +310,7 @@ impl<'a> Pages<'a> {
         })
     }
 
-    /// The link to the front page, if there is one.
+    /// Returns the link to the front page, if there is one.
     fn all_decks(&self) -> Option<Onward> {
         let words = self.templates.words.of("all_lessons").to_string();
         self.series.map(|_| Onward {
@@ -329,6 +330,7 @@ impl<'a> Pages<'a> {
         }
     }
 
+    /// Returns the heading of a slide as plain text, or the deck's title if it has none.
     pub(super) fn heading<'s>(&'s self, slide: &'s Slide) -> &'s str {
         if slide.name().is_empty() {
             &self.words.title
@@ -337,7 +339,7 @@ impl<'a> Pages<'a> {
         }
     }
 
-    /// The same as HTML.
+    /// Like [`PageRenderer::heading_text`], as HTML.
     fn heading_html<'s>(&'s self, slide: &'s Slide) -> Cow<'s, str> {
         match slide.name() {
             "" => escaped(&self.words.title).into(),
@@ -346,6 +348,8 @@ impl<'a> Pages<'a> {
     }
 
     pub(super) fn headings<'s>(&'s self, slide: &'s Slide) -> HeadingWords<'s> {
+        // With a headline, the title names the section. Without one, the title is the heading, and
+        // the empty headline stands for no section.
         let is_section = !slide.headline.text.is_empty();
         let section = if is_section {
             &slide.title
@@ -383,8 +387,8 @@ impl<'a> Pages<'a> {
     }
 }
 
-/// The caption of a slide, and the picture that its images make. Beside a scene, they stay in the
-/// caption.
+/// Returns the HTML of a slide's caption, and that of its images if they take the place of the
+/// picture. On a slide with a scene, the images stay in the caption.
 pub(super) fn shown<'s>(slide: &'s Slide, scene: Option<&Scene>) -> (Cow<'s, str>, Option<String>) {
     let Caption { html, images, .. } = &slide.caption;
     match scene {
@@ -396,7 +400,7 @@ pub(super) fn shown<'s>(slide: &'s Slide, scene: Option<&Scene>) -> (Cow<'s, str
     }
 }
 
-/// The images of a slide as its picture, in an element with these attributes.
+/// Wraps the images of a slide in an element with these attributes, to stand in for a picture.
 fn picture_of(slide: &Slide, attributes: &str) -> Option<String> {
     let images = &slide.caption.images;
     if images.is_empty() {
@@ -415,14 +419,16 @@ fn picture_of(slide: &Slide, attributes: &str) -> Option<String> {
     ))
 }
 
-/// The name of the style that these texts need besides that of words, or empty.
+/// Returns `"text"`, the style sheet for tables, code, formulas and images, if any of these texts
+/// needs it, or else `""`.
 pub(super) fn text_style<'t>(mut texts: impl Iterator<Item = &'t str>) -> &'static str {
+    // `<su` matches both `<sub>` and `<sup>`.
     let tags = ["<table", "<pre", "<math", "<img", "<su", "class=\"columns"];
     let is_needed = texts.any(|text| tags.iter().any(|tag| text.contains(tag)));
     if is_needed { "text" } else { "" }
 }
 
-/// All texts about a slide as HTML.
+/// Returns all texts of a slide as HTML.
 pub(super) fn texts<'s>(
     slide: &'s Slide,
     scene: Option<&'s Scene>,
@@ -447,14 +453,14 @@ pub(super) fn texts<'s>(
     all.map(String::as_str).chain(told).chain(about)
 }
 
-/// The number of steps within a slide: the beats of its story, or the points that appear one by
-/// one.
+/// Counts the steps within a slide: the beats of its story, or the list items that are revealed one
+/// by one.
 pub(super) fn beats(slide: &Slide, scene: Option<&Scene>) -> usize {
     let play = scene.and_then(|scene| scene.play.as_ref());
     play.map_or_else(|| points(slide, scene), |play| play.story.beats.len())
 }
 
-/// The address of a slide at the end of its story, which is where going back leads.
+/// Returns the URL of a slide at its last step, which is where going back leads.
 fn end_of(slide: &Slide, scene: Option<&Scene>) -> String {
     match beats(slide, scene) {
         0 => slide.page.clone(),
@@ -462,8 +468,8 @@ fn end_of(slide: &Slide, scene: Option<&Scene>) -> String {
     }
 }
 
-/// The number of points that appear one by one. Those inside another point appear with it. Beside a
-/// picture that plays, all points are there at once.
+/// Counts the list items that are revealed one by one. Nested items appear with their parent.
+/// Beside a picture that plays, all items are visible at once.
 pub fn points(slide: &Slide, scene: Option<&Scene>) -> usize {
     if !slide.is_one_by_one || scene.is_some_and(|scene| scene.play.is_some()) {
         return 0;
@@ -481,8 +487,8 @@ pub fn points(slide: &Slide, scene: Option<&Scene>) -> usize {
 /// The maximum number of words below the headline of a slide that opens a deck.
 const OPENING_WORDS_MAX: usize = 20;
 
-/// Whether the `nth` slide only opens what follows: it has nothing but a headline, or it is the
-/// first one and says little more.
+/// Whether a slide only introduces what follows: it has nothing but a headline, or it is the first
+/// one and has little more.
 fn opens(nth: usize, caption: &str, text: &str) -> bool {
     let mut tags = ["<li", "<table", "<pre", "display=\"block\""].iter();
     let has_only_lines = !tags.any(|tag| caption.contains(tag));
@@ -490,8 +496,8 @@ fn opens(nth: usize, caption: &str, text: &str) -> bool {
     caption.is_empty() || nth == 0 && has_only_lines && is_short
 }
 
-/// The CSS rules with the largest sizes at which the headline and the sentences below a picture fit
-/// their places, in units of the style.
+/// Returns the CSS rules that set `--fits`: the largest font sizes at which the headline and the
+/// sentences below a picture fit, in multiples of `--unit`.
 fn sizes(heading: &str, caption: &str, scene: Option<&Scene>) -> String {
     let units = |size: i32| number(f64::from(size) / f64::from(UNIT));
     let headline = units(fit::headline(heading));
@@ -506,15 +512,15 @@ fn sizes(heading: &str, caption: &str, scene: Option<&Scene>) -> String {
     format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}")
 }
 
-/// A picture that contains its style, whose source for the policy is added to `inside`.
+/// Inserts a `<style>` as the first child of `svg`, and adds its hash to `style_hashes`.
 fn with_style(svg: &str, style: &str, inside: &mut Vec<String>) -> String {
     inside.push(policy::source(style));
     svg.replacen('>', &format!("><style>{style}</style>"), 1)
 }
 
-/// The CSS rules that choose among a picture's arrangements, by the shape of the window. Each one
-/// is used from the width on at which its letters are legible. On a cover and beside an open panel,
-/// there is less room.
+/// Returns the media queries that choose among a picture's layouts by the shape of the window. Each
+/// layout is used only from the width at which its text is legible. A cover or an open panel leaves
+/// less space.
 fn arrangements(picture: &Picture, is_cover: bool) -> String {
     let Picture {
         wide, beside, tall, ..
@@ -526,14 +532,15 @@ fn arrangements(picture: &Picture, is_cover: bool) -> String {
         )
     };
 
-    // A wide picture has the width of the window without its edges. In a low window, it has up to
-    // 72 hundredths, and letters may be a little smaller, so that more of it is visible.
+    // The picture gets the width of the window without its margins, which is about 25/27 of it.
     let from_wide = if is_cover {
         i32::MAX
     } else {
         wide.width_min * 27 / 25
     };
 
+    // In a short window, `pictured.css` gives the picture up to 72 % of the width, from 33rem (528
+    // pixels) on. Text may shrink to 90 % there, so that more of the picture is visible.
     let from_low = (beside.width_min * 90 / 72).max(528);
 
     let narrower = if is_cover {
@@ -545,7 +552,7 @@ fn arrangements(picture: &Picture, is_cover: bool) -> String {
         )
     };
 
-    // On paper, every picture is wide.
+    // Print always uses the wide layout, so the others are under `@media screen`.
     format!(
         "{}@media screen{{@media {UPRIGHT}{{{}}}@media {SQUARE} and (max-aspect-ratio: 29/20), \
          {WIDE} and (max-width: {from_wide}px), {LOW} and (min-width: {from_low}px){{{}}}\
@@ -556,8 +563,8 @@ fn arrangements(picture: &Picture, is_cover: bool) -> String {
     )
 }
 
-/// The length class of a text, from 1 to 4, which determines its font size. `web/reader/say.js` has
-/// the same limits.
+/// Returns the length class of a text, from 1 to 4, which determines its font size.
+/// `web/reader/say.js` has the same limits.
 pub fn length(text: &str) -> usize {
     let words = text.split_whitespace().count();
     1 + [25, 40, 70].iter().filter(|most| words > **most).count()
@@ -608,7 +615,7 @@ fn play_words(play: &Play, casts: Vec<OtherCast>, looks: &Looks) -> PlayWords {
     }
 }
 
-/// The numbers that readers may change.
+/// Lists the numbers that readers may change.
 fn numbers(play: &Play) -> Vec<NumberWords> {
     play.numbers
         .iter()
@@ -620,9 +627,9 @@ fn numbers(play: &Play) -> Vec<NumberWords> {
         .collect()
 }
 
-/// What the page says about a claim beside the picture when the slide opens: `yes` or `no`. An
-/// actor that is cut off is up, but cannot answer; if the verdict depends on that, there is none.
-/// `web/player/judges.js` does the same later.
+/// Returns the verdict on a claim in the initial state, as displayed beside the picture: `yes` or
+/// `no`. An isolated actor is up but cannot answer; if counting it as down changes the verdict,
+/// there is none. `web/player/judges.js` does the same for later states.
 fn judgment<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p str) -> &'p str {
     let mut reached = play.opening.clone();
     for actor in reached.actors.iter_mut() {
@@ -640,7 +647,7 @@ fn judgment<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p str) -> &'p st
     }
 }
 
-/// The sentence of a beat as HTML.
+/// Returns the sentence of a beat as HTML. Generated sentences are plain text.
 fn sentence(beat: &Beat) -> String {
     if beat.say.is_some() {
         beat.html.clone()
@@ -649,7 +656,7 @@ fn sentence(beat: &Beat) -> String {
     }
 }
 
-/// The same, followed by the verdict if the run reaches one in it.
+/// Returns the sentence of a beat as HTML, followed by the verdict if the run reaches one in it.
 pub(super) fn judged_sentence(play: &Play, nth: usize) -> String {
     let sentence = sentence(&play.story.beats[nth]);
     match play.story.comes_to(nth) {
@@ -658,8 +665,8 @@ pub(super) fn judged_sentence(play: &Play, nth: usize) -> String {
     }
 }
 
-/// The sentences of a story. An author's own sentence says what is wrong at its end; if the run
-/// goes on as a search has found it, the verdict does.
+/// Returns the sentences of a story as HTML. An author's own sentence is expected to say what went
+/// wrong; where a search continues the story, the verdict is appended instead.
 fn told(play: &Play) -> Vec<String> {
     play.story
         .beats
@@ -675,7 +682,7 @@ fn told(play: &Play) -> Vec<String> {
         .collect()
 }
 
-/// The answers from which readers choose.
+/// Lists the answers from which readers choose.
 pub(super) fn answers(play: &Play) -> Vec<AnswerWords> {
     play.answers
         .iter()
@@ -722,7 +729,7 @@ fn can_be_played(play: &Play, run: &str) -> bool {
     })
 }
 
-/// Turns an outcome from [`claims::outcome_in`] into the words of a page.
+/// Formats an outcome from [`claims::outcome_in`] in the language of the page: `learnt 1 and 2`.
 fn ending(words: &Words, word: &str, outcome: &str) -> String {
     if outcome == claims::NO_VALUE {
         return words.with("ends_with_none", &[("word", word)]);

@@ -1,5 +1,5 @@
-//! Turns the files of `templates/style/` into the styles of pages. A page contains only those that
-//! it uses.
+//! Turns the files of `templates/style/` into the CSS of pages. A page contains only the style
+//! sheets that it uses.
 
 use crate::diagnostic::Source;
 use crate::page::built_in::{self, TemplateFiles};
@@ -7,15 +7,16 @@ use crate::page::{former, older};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
-/// The styles that every page uses. `theme` stands for the colours of the deck.
+/// The style sheets that every page uses. `theme` stands for the deck's theme.
 const EVERYWHERE: [&str; 5] = ["theme", "page", "roles", "panels", "print"];
 
-/// The styles by name: `slide` is `style/slide.css`. Each is prepared when the first page uses it.
+/// The style sheets by name: `slide` is `style/slide.css`. Each is prepared on first use.
 pub struct Styles(BTreeMap<String, (Arc<Source>, OnceLock<String>)>);
 
 impl Styles {
-    /// The styles among these files, with the colours of the theme in `theme`.
+    /// Collects the style sheets among `files`, with the file at the path `theme` as the theme.
     pub fn new(files: &TemplateFiles, theme: &str) -> Styles {
+        // Otherwise the built-in rules would come later and override those of the custom file.
         let is_whole = former::has_whole_slide_style(files);
         let mut styles = BTreeMap::new();
         for (path, file) in files {
@@ -34,7 +35,7 @@ impl Styles {
         Styles(styles)
     }
 
-    /// The style with this name, ready to be put into a page; empty if there is none.
+    /// Returns the style sheet with this name, ready to be inlined; empty if there is none.
     pub fn get(&self, name: &str) -> &str {
         let Some((file, style)) = self.0.get(name) else {
             return "";
@@ -48,22 +49,22 @@ impl Styles {
         })
     }
 
-    /// All styles that pages have used so far.
+    /// Returns all style sheets that pages have used so far.
     pub fn used(&self) -> impl Iterator<Item = &str> {
         self.0
             .values()
             .filter_map(|(_, style)| Some(style.get()?.as_str()))
     }
 
-    /// The styles that every page uses, followed by these.
+    /// Concatenates the style sheets that every page uses, followed by those in `names`.
     pub fn with(&self, names: &[&str]) -> String {
         let all = EVERYWHERE.iter().chain(names);
         all.map(|name| self.get(name)).collect()
     }
 }
 
-/// One of our own styles, ready to be put into a page. It is the same for every deck of a site, and
-/// after every change to a watched one.
+/// Minifies a built-in style sheet and adds fallbacks. The result is cached for the whole process,
+/// because it is the same for every deck of a site and for every rebuild.
 fn ours(file: &Source) -> String {
     static KNOWN: Mutex<BTreeMap<String, String>> = Mutex::new(BTreeMap::new());
 
@@ -75,7 +76,7 @@ fn ours(file: &Source) -> String {
         .clone()
 }
 
-/// Shortens a style for use in pages: removes indentation and comments at the start of a line.
+/// Removes indentation, and comments that start a line. A `/*` later in a line may be in a string.
 fn shortened(text: &str) -> String {
     let lines: String = text.lines().flat_map(|line| ["\n", line.trim()]).collect();
 
@@ -85,14 +86,14 @@ fn shortened(text: &str) -> String {
     [first].into_iter().chain(after).collect()
 }
 
-/// A style that cannot end its element, neither alone nor with the style that follows it. A browser
-/// ends the element at the first `</style`, even inside a string. This step comes last, because
-/// fallbacks join text that was apart.
+/// Escapes CSS so that it cannot close its element, either alone or together with the style sheet
+/// after it. A browser closes the element at the first `</style`, even inside a string. This step
+/// comes last, because fallbacks join text that was apart.
 fn embeddable(style: &str) -> String {
     style.trim_end_matches('<').replace("</", "<\\/")
 }
 
-/// Spaces that separate nothing, each with what means the same.
+/// Insignificant whitespace, each with its replacement.
 const SPACES: [(&str, &str); 9] = [
     ("\n", ""),
     (" {", "{"),
@@ -105,7 +106,8 @@ const SPACES: [(&str, &str); 9] = [
     (" > ", ">"),
 ];
 
-/// Removes spaces from one of our own styles, except from its strings. Those have no `"` inside.
+/// Removes insignificant whitespace from built-in CSS. Its strings contain no `"`, so every second
+/// part between quotes is a string, which is left alone.
 fn without_spaces(style: &str) -> String {
     let mut parts: Vec<String> = style.split('"').map(String::from).collect();
     for part in parts.iter_mut().step_by(2) {

@@ -1,5 +1,5 @@
 //! Turns a deck into the files for giving a talk: `present.html`, a window that shows the pages in
-//! a frame, and `deck.html`, the same with all pages inside, to send by mail.
+//! a frame, and `deck.html`, the same with all pages embedded, to send by email.
 
 use crate::diagnostic::Diagnostics;
 use crate::page::context::{Sheet, TalkPage};
@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 const OVERVIEW: &str = "overview.html";
 
 impl Pages<'_> {
-    /// Makes the window for giving a talk, with speaker notes if `has_notes`.
+    /// Renders the presenter window, with speaker notes if `has_notes`.
     pub fn present(
         &self,
         scenes: &[Option<&Scene>],
@@ -40,8 +40,8 @@ impl Pages<'_> {
         Some(seal_around(page, &[]))
     }
 
-    /// Makes the deck as one document: the window of a talk, or a printable version where scripts
-    /// are disabled. `pages` are the finished pages, by name.
+    /// Renders the deck as a single file: the presenter window, or the print version if scripts are
+    /// disabled. `pages` are the finished pages, by file name.
     pub fn single(
         &self,
         scenes: &[Option<&Scene>],
@@ -92,7 +92,8 @@ impl Pages<'_> {
         }
     }
 
-    /// Every slide in order, in the form that the script of a talk reads.
+    /// Lists the slides in the form that the presenter script reads. `page_html` returns the
+    /// embedded page for a file name, if pages are embedded.
     fn list(
         &self,
         scenes: &[Option<&Scene>],

@@ -12,20 +12,20 @@ use serde::Serialize;
 use std::sync::Arc;
 use tera::{Context, ErrorKind, Kwargs, State, Tera, TeraResult, Value};
 
-/// The words of a template that are styles …
+/// The template variables that hold styles.
 const STYLES: &[&str] = &["style"];
-/// … and those that are scripts.
+/// The template variables that hold scripts.
 const SCRIPTS: &[&str] = &["first", "script", "present_script"];
-/// The words in `deck` that list its slides.
+/// The fields of `deck` that list its slides.
 const LISTS: &[&str] = &["states", "pages"];
 
-/// Everything that pages are made from.
+/// The templates, styles, scripts and translations that pages are rendered from.
 pub struct Templates {
     tera: Tera,
     files: TemplateFiles,
-    /// Whether some templates of pages are the deck's own.
+    /// Whether the deck overrides any HTML template.
     has_own: bool,
-    /// Whether these or some scripts are.
+    /// Whether it overrides any HTML template or script.
     pub has_own_code: bool,
     /// The styles.
     pub styles: Styles,
@@ -36,7 +36,7 @@ pub struct Templates {
     pub words: Arc<Words>,
 }
 
-/// The themes among the files: `theme/calm.css` is `calm`.
+/// Lists the themes among `files`: `theme/calm.css` is `calm`.
 pub fn themes(files: &TemplateFiles) -> Vec<&str> {
     files
         .keys()
@@ -44,12 +44,12 @@ pub fn themes(files: &TemplateFiles) -> Vec<&str> {
         .collect()
 }
 
-/// The file of a theme, relative to `templates/`.
+/// Returns the path of a theme, relative to `templates/`.
 pub fn theme(name: &str) -> String {
     format!("theme/{name}.css")
 }
 
-/// Fills the placeholders of a sentence: `words.slide_n | filled(n=3)`.
+/// Fills the placeholders of a sentence, for the filter `filled`: `words.slide_n | filled(n=3)`.
 fn fill_in(sentence: &str, parts: &Kwargs) -> String {
     let parts: Vec<(String, String)> = parts
         .iter()
@@ -112,8 +112,8 @@ impl Templates {
         }
     }
 
-    /// Warns if a page made with the template `name` has no content security policy. Anything
-    /// injected into such a page could run freely there, which the author hardly wants.
+    /// Warns if a page rendered from `template` has no content security policy. Anything injected
+    /// into such a page could run freely, which is unlikely to be intended.
     fn miss_policy(&self, name: &str, page: &Contents, diagnostics: &mut Diagnostics) {
         if page.own().any(policy::has_place) {
             return;
@@ -132,20 +132,21 @@ impl Templates {
         let help = "add `<meta http-equiv=\"Content-Security-Policy\" content=\"{{ policy }}\">` \
                     to its head, before the title";
         let warning = Diagnostic::warning(source.place(0..0), message).help(help);
+        // Every slide is rendered from the same template, but one warning is enough.
         let is_same = |one: &Diagnostic| one.message == message && one.place == warning.place;
         if !diagnostics.iter().any(is_same) {
             diagnostics.push(warning);
         }
     }
 
-    /// The scripts and styles of a page that was made with these words.
+    /// Collects the scripts and styles of a page that was rendered with `context`.
     fn code(&self, page: &Contents, words: &Context) -> Code {
-        // An author's own templates may contain anything.
+        // Custom templates may contain anything, so the page has to be parsed.
         if self.has_own {
             return Code::of(&page.text());
         }
 
-        // Ours contain nothing but these words, and the texts of a deck.
+        // The built-in ones contain only these variables and the texts of the deck.
         let sources = |names: &[&str]| {
             let texts = names
                 .iter()
@@ -163,8 +164,7 @@ impl Templates {
         code
     }
 
-    /// Warns if one of the deck's own templates makes a page load something, because browsers
-    /// will not do it.
+    /// Warns about each URL that a custom template tries to load, because the policy blocks it.
     fn load(&self, name: &str, addresses: &[String], diagnostics: &mut Diagnostics) {
         for address in addresses {
             let place = own(&self.files).find_map(|file| {
@@ -180,7 +180,7 @@ impl Templates {
         }
     }
 
-    /// Fills the template `name`. `None` if that fails; the reason is added to `diagnostics`.
+    /// Renders the template `name`. On failure, adds the error to `diagnostics` and returns `None`.
     pub fn fill(
         &self,
         name: &str,
@@ -191,7 +191,7 @@ impl Templates {
         let context =
             context.expect("words, numbers and lists of them are what a template can hold");
 
-        // Most of a page is code, which it shares with others.
+        // Most of a page is scripts and styles, which it shares with other pages.
         let code = STYLES.iter().chain(SCRIPTS);
         let code = code.filter_map(|name| context.get(name));
         let deck = context.get("deck");
@@ -210,7 +210,7 @@ impl Templates {
     }
 }
 
-/// Warns of everything that a style would load.
+/// Warns about each external URL in a style sheet.
 fn find_loads(style: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let text = &style.text;
     let starts = ["url(", "@import "].map(|start| text.match_indices(start));
@@ -222,6 +222,7 @@ fn find_loads(style: &Arc<Source>, diagnostics: &mut Diagnostics) {
             .unwrap_or_default()
             .trim_matches(['"', '\'', ' ']);
 
+        // Fragments and data URLs load nothing. `@import url(…)` is reported by its `url(`.
         if !address.starts_with(['#']) && !address.starts_with("data:") && !address.contains('(') {
             let start = address.as_ptr() as usize - text.as_ptr() as usize;
             let place = style.place(start..start + address.len());
@@ -240,7 +241,7 @@ fn will_not_load(address: &str, place: Place) -> Diagnostic {
     Diagnostic::warning(place, message).help(help)
 }
 
-/// The deck's own templates of pages.
+/// Returns the HTML templates that the deck adds or overrides.
 fn own(files: &TemplateFiles) -> impl Iterator<Item = &Arc<Source>> {
     let own = files
         .iter()
@@ -248,6 +249,7 @@ fn own(files: &TemplateFiles) -> impl Iterator<Item = &Arc<Source>> {
     own.map(|(_, file)| file)
 }
 
+/// Returns the start of a template, for errors that have no better span.
 fn place(files: &TemplateFiles, template: &str) -> Place {
     let source = files
         .get(template)
@@ -261,6 +263,7 @@ fn diagnostic(error: &tera::Error, files: &TemplateFiles, template: &str) -> Dia
     if let ErrorKind::SyntaxError(report) | ErrorKind::RenderingError(report) = error.kind()
         && let Some(source) = files.get(report.filename())
     {
+        // Tera's range is not trusted to be ordered or to lie on character boundaries.
         let range = report.span().range.clone();
         let end = source.text.floor_char_boundary(range.end);
         let start = source.text.floor_char_boundary(range.start.min(range.end));
