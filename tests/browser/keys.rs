@@ -3,6 +3,7 @@
 use crate::deck::{HEADER, address, built_with};
 use crate::engine::Browser;
 use crate::player::from_menu;
+use crate::watched::Watched;
 use fantoccini::key::Key;
 use serde_json::json;
 
@@ -121,18 +122,21 @@ pub async fn all(browser: &mut Browser) {
     browser.wait_for_slide(9).await;
 }
 
-/// Where slides cannot be shown in frames, keys that are pressed while the next page is still
-/// loading move on from there.
+/// Where slides are not shown in frames, as under `synod watch`, keys that are pressed while the
+/// next page is still loading move on from there.
+///
+/// They are passed on in `sessionStorage`, so this needs a server: on a busy machine, Chromium
+/// sometimes gives a page from the disk an empty one.
 pub async fn quick(browser: &mut Browser) {
     let slides: String = (0..9)
         .map(|state| format!("{state}\tSlide {state}\tText.\t1\t1\t1\t0\n"))
         .collect();
-    let folder = built_with("quick", &format!("{HEADER}{slides}"), "", &[], &[]);
-    browser.open(&address(&folder, "index.html")).await;
+    let watched = Watched::of(&[
+        ("deck.toml", "title = \"A deck\"\n"),
+        ("slides.tsv", &format!("{HEADER}{slides}")),
+    ]);
+    browser.open(&watched.address("index.html")).await;
     browser.wait_for_slide(0).await;
-    browser
-        .ask("sessionStorage.setItem('synod-no-frames', 'yes')")
-        .await;
     // There is nothing to explore on this slide.
     browser.press("x").await;
     for (key, times, expected) in [("PageDown", 7, 7), ("PageUp", 3, 4)] {
@@ -141,6 +145,8 @@ pub async fn quick(browser: &mut Browser) {
         browser.ask(&format!("(() => {{ {all} }})()")).await;
         browser.wait_for_slide(expected).await;
     }
+    // Otherwise the page would report that its server is gone.
+    browser.open(&address(browser.deck(), "index.html")).await;
 }
 
 /// The slide that is shown, which may be above the page.
