@@ -28,7 +28,6 @@ mod editor;
 mod files;
 mod foretold;
 mod guesses;
-mod house;
 #[cfg(target_os = "linux")]
 mod instructions;
 mod kept;
@@ -58,6 +57,7 @@ mod templates;
 mod terminal;
 mod textbook;
 mod texts;
+mod tidy;
 mod tlc;
 mod traces;
 mod translations;
