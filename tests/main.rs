@@ -4,7 +4,6 @@
 //!
 //! `UPDATE_EXPECT=1 cargo test` rewrites the golden files. Review the diff before you commit it.
 
-mod ahead;
 mod beginnings;
 mod binary;
 mod called;
@@ -39,6 +38,7 @@ mod mutants;
 mod nonsense;
 mod output;
 mod page;
+mod preview_cache;
 mod promises;
 mod protocols;
 mod published;

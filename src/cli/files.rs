@@ -37,7 +37,7 @@ const FILES: [(&str, u64); 7] = [
 ];
 /// The endings of files that were probably meant to be one of these: other tables, and what an
 /// editor on Windows adds to a name.
-const NEARLY: [&str; 14] = [
+const TABLE_LIKE_EXTENSIONS: [&str; 14] = [
     "tsv", "csv", "xlsx", "xlsm", "ods", "xls", "xlsb", "xltx", "fods", "ots", "numbers", "gsheet",
     "tab", "txt",
 ];
@@ -71,7 +71,7 @@ pub fn options_for(options: &Options, folder: &Path) -> Options {
 pub fn read(options: &Options) -> Result<Inputs, Failure> {
     let mut inputs = texts(options)?;
     let images = read_folder(&options.content, 2, &image::ENDINGS, LARGE_BYTES_MAX)?;
-    let nested = nested_images(&options.content, images.values().map(Vec::len).sum());
+    let nested = read_nested_images(&options.content, images.values().map(Vec::len).sum());
 
     inputs
         .content
@@ -83,15 +83,18 @@ pub fn read(options: &Options) -> Result<Inputs, Failure> {
 /// Reads the images that are two or more folders deep, given the size of the others. Such folders
 /// may hold unrelated files, so whatever is too large or unreadable is skipped: it is an error only
 /// if a slide shows it.
-fn nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec<u8>> {
+fn read_nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec<u8>> {
     let walk = WalkDir::new(folder)
         .follow_links(true)
         .max_depth(image::DEPTH_MAX + 1);
-    let entries = walk.sort_by_file_name().into_iter().filter_entry(is_ours);
+    let entries = walk
+        .sort_by_file_name()
+        .into_iter()
+        .filter_entry(is_visible);
     let entries = entries.take(NESTED_ENTRIES_MAX).flatten();
 
     let read = |entry: DirEntry| {
-        let name = name_in(folder, entry.path()).ok();
+        let name = relative_name(folder, entry.path()).ok();
         let name = name.filter(|name| image::is_image(name))?;
         let room = image::TOTAL_BYTES_MAX.saturating_sub(n_bytes);
         let max = room.min(image::FILE_BYTES_MAX) as u64;
@@ -131,19 +134,23 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
     for (name, max) in FILES {
         files.extend(disk::read(&content.join(name), max)?.map(|bytes| (name.to_string(), bytes)));
     }
-    files.extend(misnamed(content).into_iter().map(|name| (name, Vec::new())));
+    files.extend(
+        list_misnamed_files(content)
+            .into_iter()
+            .map(|name| (name, Vec::new())),
+    );
 
-    for (folder, endings, max) in [
+    for (folder, extensions, max) in [
         ("protocols/", &["protocol"][..], TEXT_BYTES_MAX),
         (TRANSLATIONS, &TABLES[..], LARGE_BYTES_MAX),
     ] {
         let place = content.join(folder.trim_end_matches('/'));
-        let texts = read_folder(&place, 1, endings, max)?.into_iter();
+        let texts = read_folder(&place, 1, extensions, max)?.into_iter();
         files.extend(texts.map(|(name, text)| (format!("{folder}{name}"), text)));
     }
 
-    let unread = misnamed(&content.join(TRANSLATIONS)).into_iter();
-    for name in unread.filter(|name| !TABLES.iter().any(|ending| name.ends_with(ending))) {
+    let unread = list_misnamed_files(&content.join(TRANSLATIONS)).into_iter();
+    for name in unread.filter(|name| !TABLES.iter().any(|extension| name.ends_with(extension))) {
         files.entry(format!("{TRANSLATIONS}{name}")).or_default();
     }
 
@@ -169,27 +176,29 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
 
 /// The names of files that may have been meant to be ours, such as `slides (1).csv`. Those that
 /// begin with a dot or `~$` are locks of a program that has the table open.
-fn misnamed(content: &Path) -> Vec<String> {
+fn list_misnamed_files(content: &Path) -> Vec<String> {
     let mut names: Vec<String> = fs::read_dir(content)
         .into_iter()
         .flatten()
         .flatten()
         .filter_map(|entry| entry.file_name().into_string().ok())
-        .filter(|name| is_near(content, name))
+        .filter(|name| is_misnamed(content, name))
         .collect();
     names.sort();
     names
 }
 
-fn is_near(content: &Path, name: &str) -> bool {
+fn is_misnamed(content: &Path, name: &str) -> bool {
     let lower = name.to_lowercase();
-    let ending = lower.rsplit('.').next().unwrap_or_default();
+    let extension = lower.rsplit('.').next().unwrap_or_default();
 
     // Some systems do not distinguish `Slides.csv` from `slides.csv`.
     let mut known = FILES.iter().map(|(known, _)| *known);
     let is_read = known.any(|known| known == lower && content.join(known).exists());
     let has_no_ending = lower == "slides" && content.join(name).is_file();
-    !is_read && (NEARLY.contains(&ending) || has_no_ending) && !name.starts_with(['.', '~'])
+    !is_read
+        && (TABLE_LIKE_EXTENSIONS.contains(&extension) || has_no_ending)
+        && !name.starts_with(['.', '~'])
 }
 
 /// Whether the protocols and scenes of a deck are on the disk as they are here.
@@ -218,7 +227,7 @@ pub fn keep(content: &Path, before: &str, checks: &str) {
 fn read_folder(
     folder: &Path,
     depth: usize,
-    endings: &[&str],
+    extensions: &[&str],
     max: u64,
 ) -> Result<BTreeMap<String, Vec<u8>>, Failure> {
     let mut files = BTreeMap::new();
@@ -231,7 +240,11 @@ fn read_folder(
         .follow_links(true)
         .min_depth(1)
         .max_depth(depth);
-    for entry in walk.sort_by_file_name().into_iter().filter_entry(is_ours) {
+    for entry in walk
+        .sort_by_file_name()
+        .into_iter()
+        .filter_entry(is_visible)
+    {
         let entry = match entry {
             Ok(entry) => entry,
             // A link to an enclosing folder, in which there is nothing new.
@@ -247,35 +260,35 @@ fn read_folder(
         };
 
         let path = entry.path();
-        let ending = path.extension().unwrap_or_default();
+        let extension = path.extension().unwrap_or_default();
         let is_folder = entry.file_type().is_dir();
-        let mut endings = endings.iter();
-        if !is_folder && !endings.any(|known| ending.eq_ignore_ascii_case(known)) {
+        let mut extensions = extensions.iter();
+        if !is_folder && !extensions.any(|known| extension.eq_ignore_ascii_case(known)) {
             continue;
         }
 
         n_entries += 1;
         if !is_folder && let Some(bytes) = disk::read(path, max)? {
             n_bytes += bytes.len();
-            files.insert(name_in(folder, path)?, bytes);
+            files.insert(relative_name(folder, path)?, bytes);
         }
 
         if n_entries > ENTRIES_MAX || n_bytes > BYTES_MAX {
-            return Err(too_much(path));
+            return Err(too_large_failure(path));
         }
     }
     Ok(files)
 }
 
 /// Hidden files, and packages installed by npm, do not belong to a deck.
-fn is_ours(entry: &DirEntry) -> bool {
+fn is_visible(entry: &DirEntry) -> bool {
     let name = entry.file_name().to_string_lossy();
     entry.depth() == 0 || !name.starts_with('.') && name != "node_modules"
 }
 
 /// The path of a file relative to a folder, as authors write it, with `/` between folders. If two
 /// files then have the same name, the one that already had it stays, because it comes last.
-fn name_in(folder: &Path, path: &Path) -> Result<String, Failure> {
+fn relative_name(folder: &Path, path: &Path) -> Result<String, Failure> {
     let name = path.strip_prefix(folder).unwrap_or(path).to_str();
     // Two other names could look the same after conversion to text.
     let name = name.ok_or_else(|| {
@@ -288,7 +301,7 @@ fn name_in(folder: &Path, path: &Path) -> Result<String, Failure> {
     Ok(photo::composed(&name.replace(MAIN_SEPARATOR, "/")))
 }
 
-fn too_much(path: &Path) -> Failure {
+fn too_large_failure(path: &Path) -> Failure {
     Failure::Machine(format!(
         "this folder has more than {} files and folders, or more than {} bytes (counted up to \
          `{}`), which is too much for a deck; move whatever does not belong to it",

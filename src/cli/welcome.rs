@@ -2,8 +2,8 @@
 //! folder, and lets them begin new ones. Each lesson that somebody opens is watched.
 
 use crate::cli::arguments::{Options, WatchOptions};
-use crate::cli::watch::serve::{knows, listen, only_here, token};
-use crate::cli::watch::{PORT, watch_and_report};
+use crate::cli::watch::serve::{generate_token, has_token, reject_foreign_hosts, spawn_server};
+use crate::cli::watch::{PORT, watch_and_notify};
 use crate::cli::{Failure, complain, files, open_page, say, starter};
 use crate::site;
 use crate::workspace::starter::Lesson;
@@ -48,7 +48,7 @@ enum Event {
 
 /// What requests are answered with.
 #[derive(Clone)]
-struct Served {
+struct ServerState {
     folder: Arc<Path>,
     /// The lessons that come with Synod, as JSON.
     lessons: Value,
@@ -62,24 +62,24 @@ pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
     let (events, received) = channel();
     let folder = lessons_folder();
     let lesson = |one: &Lesson| json!({ "name": one.name, "title": one.title() });
-    let served = Served {
+    let state = ServerState {
         folder: folder.clone().into(),
         lessons: lessons.iter().map(lesson).collect(),
-        token: token()?,
+        token: generate_token()?,
         events: events.clone(),
     };
 
     let router = Router::new()
-        .route("/", get(page))
+        .route("/", get(serve_page))
         .route(
             "/main.js",
-            get(async || text("text/javascript", SCRIPT.to_string())),
+            get(async || text_response("text/javascript", SCRIPT.to_string())),
         )
-        .route("/lessons", get(list))
-        .route("/choose", post(choose))
-        .with_state(served)
-        .layer(from_fn(only_here));
-    let port = listen(PORT, router, move || {
+        .route("/lessons", get(list_lessons))
+        .route("/choose", post(open_lesson))
+        .with_state(state)
+        .layer(from_fn(reject_foreign_hosts));
+    let port = spawn_server(PORT, router, move || {
         let _ = events.send(Event::Stop);
     })?;
 
@@ -95,7 +95,7 @@ pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
         while let Ok(Event::Chosen(choice, reply)) = received.recv() {
             let deck = match choice {
                 Choice::Open(name) => Ok(folder.join(name)),
-                Choice::New(name) => begin(&folder, lessons, name.as_deref()),
+                Choice::New(name) => create_lesson(&folder, lessons, name.as_deref()),
             };
             let opened = deck.and_then(|deck| {
                 if !addresses.contains_key(&deck) {
@@ -120,32 +120,36 @@ pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
 fn lessons_folder() -> PathBuf {
     let here = env::current_dir().unwrap_or_default();
     let program = env::current_exe().unwrap_or_default();
-    let around = program.parent().unwrap_or(&here);
+    let program_folder = program.parent().unwrap_or(&here);
 
     let all = env::var_os("PATH").unwrap_or_default();
-    let is_installed = env::split_paths(&all).any(|folder| folder == around);
+    let is_installed = env::split_paths(&all).any(|folder| folder == program_folder);
     if is_installed {
         here
     } else {
-        around.to_path_buf()
+        program_folder.to_path_buf()
     }
 }
 
 /// Writes a new lesson into a folder of its own.
-fn begin(folder: &Path, lessons: &[Lesson], name: Option<&str>) -> Result<PathBuf, Failure> {
+fn create_lesson(
+    folder: &Path,
+    lessons: &[Lesson],
+    name: Option<&str>,
+) -> Result<PathBuf, Failure> {
     let lesson = lessons.iter().find(|lesson| Some(lesson.name) == name);
     let name = lesson.map_or("lesson", |lesson| lesson.name);
-    let names = (2..).map(|nth| format!("{name}-{nth}"));
-    let mut places = [name.to_string()]
+    let names = (2..).map(|number| format!("{name}-{number}"));
+    let mut paths = [name.to_string()]
         .into_iter()
         .chain(names)
         .map(|name| folder.join(name));
 
-    let place = places
-        .find(|place| !place.exists())
+    let path = paths
+        .find(|path| !path.exists())
         .expect("there are enough numbers");
-    starter::write(&place, lesson)?;
-    Ok(place)
+    starter::write(&path, lesson)?;
+    Ok(path)
 }
 
 /// Watches a lesson in another thread. Returns its address as soon as it is served.
@@ -157,7 +161,7 @@ fn start_watch<'scope>(
 ) -> Result<String, Failure> {
     let mut options = files::options_for(options, deck);
     options.out = deck.join("dist");
-    let chosen = WatchOptions {
+    let watch_options = WatchOptions {
         open: false,
         port: PORT,
         poll: false,
@@ -167,7 +171,8 @@ fn start_watch<'scope>(
     let (started, start) = channel();
     scope.spawn(move || {
         let on_serving = |address: &str| drop(started.send(Ok(address.to_string())));
-        if let Err(failure) = watch_and_report(&options, &chosen, None, lessons, on_serving) {
+        if let Err(failure) = watch_and_notify(&options, &watch_options, None, lessons, on_serving)
+        {
             let _ = started.send(Err(failure));
         }
     });
@@ -175,17 +180,17 @@ fn start_watch<'scope>(
     start.recv().map_err(stopped)?
 }
 
-async fn page(State(served): State<Served>) -> Response {
+async fn serve_page(State(state): State<ServerState>) -> Response {
     let script = "src=\"main.js\"";
-    let page = PAGE.replace(script, &format!("{script} data-token=\"{}\"", served.token));
-    text("text/html", page)
+    let page = PAGE.replace(script, &format!("{script} data-token=\"{}\"", state.token));
+    text_response("text/html", page)
 }
 
-fn text(kind: &str, text: String) -> Response {
-    let kind = format!("{kind}; charset=utf-8");
+fn text_response(content_type: &str, text: String) -> Response {
+    let content_type = format!("{content_type}; charset=utf-8");
     (
         [
-            (header::CONTENT_TYPE, kind.as_str()),
+            (header::CONTENT_TYPE, content_type.as_str()),
             (header::CACHE_CONTROL, "no-store"),
         ],
         text,
@@ -194,8 +199,8 @@ fn text(kind: &str, text: String) -> Response {
 }
 
 /// The lessons in the folder, and those that come with Synod.
-async fn list(State(served): State<Served>) -> Response {
-    let entries = fs::read_dir(&served.folder).into_iter().flatten().flatten();
+async fn list_lessons(State(state): State<ServerState>) -> Response {
+    let entries = fs::read_dir(&state.folder).into_iter().flatten().flatten();
     let mut own: Vec<Value> = entries
         .filter_map(|entry| {
             let options = Options {
@@ -210,31 +215,35 @@ async fn list(State(served): State<Served>) -> Response {
         })
         .collect();
     own.sort_by_key(|lesson| lesson["name"].to_string());
-    let lists = json!({ "folder": *served.folder, "own": own, "lessons": served.lessons });
-    text("application/json", lists.to_string())
+    let lists = json!({ "folder": *state.folder, "own": own, "lessons": state.lessons });
+    text_response("application/json", lists.to_string())
 }
 
 /// Opens the chosen lesson, or responds with the reason why it cannot. Only the page itself knows
 /// the token.
-async fn choose(State(served): State<Served>, headers: HeaderMap, request: Request) -> Response {
-    if !knows(&headers, &served.token) {
+async fn open_lesson(
+    State(state): State<ServerState>,
+    headers: HeaderMap,
+    request: Request,
+) -> Response {
+    if !has_token(&headers, &state.token) {
         return StatusCode::FORBIDDEN.into_response();
     }
     let text = axum::body::to_bytes(request.into_body(), 1 << 10).await;
     let choice = text
         .ok()
         .and_then(|text| serde_json::from_slice(&text).ok());
-    let is_here = |choice: &Choice| match choice {
+    let is_valid = |choice: &Choice| match choice {
         // A name leads to no other folder.
         Choice::Open(name) => Path::new(name).file_name() == Some(name.as_ref()),
         Choice::New(_) => true,
     };
-    let Some(choice) = choice.filter(is_here) else {
+    let Some(choice) = choice.filter(is_valid) else {
         return StatusCode::BAD_REQUEST.into_response();
     };
 
     let (reply, opened) = oneshot::channel();
-    let _ = served.events.send(Event::Chosen(choice, reply));
+    let _ = state.events.send(Event::Chosen(choice, reply));
     match opened.await {
         Ok(Ok(())) => StatusCode::NO_CONTENT.into_response(),
         Ok(Err(message)) => (StatusCode::INTERNAL_SERVER_ERROR, message).into_response(),

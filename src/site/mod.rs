@@ -1,8 +1,8 @@
 //! Turns the files of a deck into the files of a site: all of them, or none if there is a mistake.
 
-pub mod ahead;
 pub mod content;
 mod lint;
+pub mod preview;
 mod seen;
 
 use crate::checker::threads;

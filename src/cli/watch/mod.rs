@@ -4,21 +4,21 @@
 //! The slides that are open are made and served first. That way, an author does not wait for all
 //! the other pages.
 
-mod changes;
-mod edit;
+mod folder_watcher;
+mod save;
 pub mod search;
 pub mod serve;
 
 use crate::cli::arguments::{Options, WatchOptions};
 use crate::cli::trace_deck::TraceDeck;
-use crate::cli::watch::changes::{FolderWatcher, Wake};
-use crate::cli::watch::edit::Question;
+use crate::cli::watch::folder_watcher::{FolderWatcher, WatchEvent};
+use crate::cli::watch::save::EditorRequest;
 use crate::cli::watch::search::{Built, Rebuilding};
 use crate::cli::watch::serve::Server;
 use crate::cli::{Failure, disk, draw, files, open_page, output, previews, say, write};
 use crate::diagnostic::shown::shown;
 use crate::diagnostic::{Diagnostic, Diagnostics, counted, report};
-use crate::site::ahead::Ahead;
+use crate::site::preview::PreviewCache;
 use crate::site::{Extras, Folder, Inputs, Site};
 use crate::workspace::Workspace;
 use crate::workspace::live::LiveDeck;
@@ -48,17 +48,17 @@ const AGAIN: Duration = Duration::from_secs(1);
 /// the trace changes. Authors can take slides from `lessons`.
 pub fn watch(
     options: &Options,
-    chosen: &WatchOptions,
+    watch_options: &WatchOptions,
     trace_deck: Option<TraceDeck>,
     lessons: &[Lesson],
 ) -> Result<(), Failure> {
-    watch_and_report(options, chosen, trace_deck, lessons, |_| {})
+    watch_and_notify(options, watch_options, trace_deck, lessons, |_| {})
 }
 
 /// The same as [`watch`], and calls `on_serving` with the address once the deck is served there.
-pub fn watch_and_report(
+pub fn watch_and_notify(
     options: &Options,
-    chosen: &WatchOptions,
+    watch_options: &WatchOptions,
     trace_deck: Option<TraceDeck>,
     lessons: &[Lesson],
     on_serving: impl FnOnce(&str),
@@ -77,12 +77,12 @@ pub fn watch_and_report(
     ];
     places.extend(told.iter().map(PathBuf::as_path));
 
-    let (mut changes, wake) = FolderWatcher::new(&places, chosen.poll);
-    let server = Server::start(chosen.port, wake.clone())?;
+    let (mut changes, wake) = FolderWatcher::new(&places, watch_options.poll);
+    let server = Server::start(watch_options.port, wake.clone())?;
     let address = format!("http://127.0.0.1:{}/", server.port);
 
     let extras = Extras {
-        notes: chosen.notes,
+        notes: watch_options.notes,
         advice: true,
         ..Extras::default()
     };
@@ -93,7 +93,7 @@ pub fn watch_and_report(
         server,
         wake,
         seen: None,
-        ahead: Ahead::default(),
+        ahead: PreviewCache::default(),
         rebuilding: Rebuilding::default(),
         unwritten: None,
         good: Arc::default(),
@@ -107,20 +107,20 @@ pub fn watch_and_report(
         &format!("watching {}; {address}\n", options.content.display()),
     );
 
-    if chosen.open {
+    if watch_options.open {
         open_page(&address);
     }
     on_serving(&address);
 
     loop {
-        match changes.wait() {
-            Wake::Files => watch.look(),
-            Wake::Asked(question) => watch.answer(question),
-            Wake::Built(built) => {
+        match changes.wait_for_event() {
+            WatchEvent::Files => watch.look(),
+            WatchEvent::EditorRequest(question) => watch.answer(question),
+            WatchEvent::Built(built) => {
                 watch.rebuilding.end(*built);
                 watch.build();
             }
-            Wake::Stop => return Ok(()),
+            WatchEvent::Stop => return Ok(()),
         }
     }
 }
@@ -131,10 +131,10 @@ struct Watch<'a> {
     trace_deck: Option<TraceDeck>,
     extras: Extras,
     server: Server,
-    wake: Sender<Wake>,
+    wake: Sender<WatchEvent>,
     /// The result of the last read: the inputs, or a system error.
     seen: Option<Result<Inputs, String>>,
-    ahead: Ahead,
+    ahead: PreviewCache,
     rebuilding: Rebuilding,
     /// If the last build could not be written, the reason and the time of the attempt.
     unwritten: Option<(String, Instant)>,
@@ -186,21 +186,23 @@ impl Watch<'_> {
     fn show_open(&mut self) {
         let Some(Ok(inputs)) = &self.seen else { return };
         let inputs = self.rebuilding.without_waiting(inputs.clone());
-        let slides = self.ahead.slides(&inputs, &self.server.open());
+        let slides = self
+            .ahead
+            .render_slides(&inputs, &self.server.open_slides());
 
-        if let Some(deck) = self.server.deck().with(&slides) {
+        if let Some(deck) = self.server.live_deck().with(&slides) {
             self.server.publish(deck);
             std::thread::sleep(HEAD_START);
         }
     }
 
     /// Answers a question of a page where the deck is edited, and shows what has changed.
-    fn answer(&mut self, Question { text, reply }: Question) {
+    fn answer(&mut self, EditorRequest { body, reply }: EditorRequest) {
         let (answer, has_changed) = match self.read() {
             Ok(deck) => {
-                let write = &mut |files: &[_]| edit::write(self.options, files);
+                let write = &mut |files: &[_]| save::save_files(self.options, files);
                 self.workspace.set_inputs(deck);
-                self.workspace.handle_request(&text, write)
+                self.workspace.handle_request(&body, write)
             }
             Err(message) => (json!({ "cannot": message }), false),
         };
@@ -251,7 +253,7 @@ impl Watch<'_> {
 
         let (stored, wake) = (inputs.checks.clone(), self.wake.clone());
         let built = self.rebuilding.build(inputs, move |built| {
-            let _ = wake.send(Wake::Built(Box::new(built)));
+            let _ = wake.send(WatchEvent::Built(Box::new(built)));
         });
 
         let Built {
@@ -311,7 +313,7 @@ impl Watch<'_> {
     ) -> Result<(), Failure> {
         let options = self.options;
         let changes = write(options, site)?;
-        self.good = Arc::new(self.server.deck().next(site, warnings));
+        self.good = Arc::new(self.server.live_deck().next(site, warnings));
         self.server.publish(self.good.clone());
 
         let written = counted(changes.written.len(), "file");

@@ -1,8 +1,8 @@
 //! Serves a watched deck from memory, to this machine only, and notifies its pages of changes.
 
 use crate::cli::Failure;
-use crate::cli::watch::changes::Wake;
-use crate::cli::watch::edit::Question;
+use crate::cli::watch::folder_watcher::WatchEvent;
+use crate::cli::watch::save::EditorRequest;
 use crate::workspace::live::{self, LiveDeck, SCRIPTS};
 use axum::Router;
 use axum::body::to_bytes;
@@ -22,16 +22,16 @@ use tokio_stream::StreamExt;
 use tokio_stream::wrappers::WatchStream;
 
 /// The number of ports to try after the first one.
-const PORTS: u16 = 50;
+const PORT_RETRIES: u16 = 50;
 /// The number of slides that count as open: a presenter sees two.
 const OPEN_MAX: usize = 2;
 /// The header with the token of a page.
-const TOKEN: &str = "x-synod-token";
+const TOKEN_HEADER: &str = "x-synod-token";
 /// The maximum size of a question, in bytes.
-const QUESTION_MAX: usize = 1 << 25;
+const REQUEST_BYTES_MAX: usize = 1 << 25;
 
 /// What to do for somebody who opens the deck from another device or through a tunnel.
-const ELSEWHERE: &str = "\
+const FOREIGN_HOST_HELP: &str = "\
 This is a deck that somebody is writing. So that no website can read it, `synod watch` shows it only
 at http://localhost, on the machine on which it runs.
 
@@ -48,19 +48,19 @@ and open port 8000 instead of this one. Reload the page to see what has changed.
 struct OpenSlides(Arc<Mutex<Vec<String>>>);
 
 impl OpenSlides {
-    fn all(&self) -> MutexGuard<'_, Vec<String>> {
+    fn lock(&self) -> MutexGuard<'_, Vec<String>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn add(&self, path: &str) {
+    fn mark_served(&self, path: &str) {
         let Some(name) = live::slide(path) else {
             return;
         };
 
-        let mut all = self.all();
-        all.retain(|other| other != name);
-        all.insert(0, name.to_string());
-        all.truncate(OPEN_MAX);
+        let mut paths = self.lock();
+        paths.retain(|other| other != name);
+        paths.insert(0, name.to_string());
+        paths.truncate(OPEN_MAX);
     }
 }
 
@@ -74,18 +74,18 @@ pub struct Server {
 
 impl Server {
     /// Starts a server on the first free port from `port` upwards. On an interrupt, it sends
-    /// [`Wake::Stop`].
-    pub fn start(port: u16, wake: Sender<Wake>) -> Result<Server, Failure> {
-        let (deck, seen) = watch::channel(Arc::new(LiveDeck::default()));
+    /// [`WatchEvent::Stop`].
+    pub fn start(port: u16, event_sender: Sender<WatchEvent>) -> Result<Server, Failure> {
+        let (deck, deck_updates) = watch::channel(Arc::new(LiveDeck::default()));
         let open = OpenSlides::default();
-        let served = Served {
-            seen,
+        let state = ServerState {
+            deck_updates,
             open: open.clone(),
-            token: token()?,
-            wake: wake.clone(),
+            token: generate_token()?,
+            event_sender: event_sender.clone(),
         };
-        let port = listen(port, router(served), move || {
-            let _ = wake.send(Wake::Stop);
+        let port = spawn_server(port, build_router(state), move || {
+            let _ = event_sender.send(WatchEvent::Stop);
         })?;
         Ok(Server { deck, open, port })
     }
@@ -96,39 +96,39 @@ impl Server {
     }
 
     /// The paths of the slides that somebody is probably looking at.
-    pub fn open(&self) -> Vec<String> {
-        self.open.all().clone()
+    pub fn open_slides(&self) -> Vec<String> {
+        self.open.lock().clone()
     }
 
     /// The deck that is served.
-    pub fn deck(&self) -> Arc<LiveDeck> {
+    pub fn live_deck(&self) -> Arc<LiveDeck> {
         self.deck.borrow().clone()
     }
 }
 
 /// Serves something to this machine on the first free port from `port` upwards, which it returns.
 /// Calls `on_interrupt` when the user wants to stop.
-pub fn listen(
+pub fn spawn_server(
     port: u16,
     router: Router,
     on_interrupt: impl FnOnce() + Send + 'static,
 ) -> Result<u16, Failure> {
-    let free = (port..=port.saturating_add(PORTS))
+    let free = (port..=port.saturating_add(PORT_RETRIES))
         .find_map(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok());
     let listener =
-        free.ok_or_else(|| failed(&format!("there is no free port from {port} upwards")))?;
+        free.ok_or_else(|| serve_failure(&format!("there is no free port from {port} upwards")))?;
     let port = listener
         .local_addr()
-        .map_err(|error| failed(&error))?
+        .map_err(|error| serve_failure(&error))?
         .port();
     listener
         .set_nonblocking(true)
-        .map_err(|error| failed(&error))?;
+        .map_err(|error| serve_failure(&error))?;
 
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()
-        .map_err(|error| failed(&error))?;
+        .map_err(|error| serve_failure(&error))?;
     std::thread::spawn(move || {
         runtime.block_on(async {
             tokio::spawn(async move {
@@ -142,85 +142,87 @@ pub fn listen(
     Ok(port)
 }
 
-fn failed(what: &dyn Display) -> Failure {
-    Failure::Machine(format!("cannot serve: {what}"))
+fn serve_failure(reason: &dyn Display) -> Failure {
+    Failure::Machine(format!("cannot serve: {reason}"))
 }
 
 /// What requests are answered with.
 #[derive(Clone)]
-struct Served {
-    seen: watch::Receiver<Arc<LiveDeck>>,
+struct ServerState {
+    deck_updates: watch::Receiver<Arc<LiveDeck>>,
     open: OpenSlides,
     /// Whoever knows it has read a page, which no other website can do.
     token: String,
-    wake: Sender<Wake>,
+    event_sender: Sender<WatchEvent>,
 }
 
 /// A new token.
-pub fn token() -> Result<String, Failure> {
+pub fn generate_token() -> Result<String, Failure> {
     let mut bytes = [0; 16];
-    getrandom::fill(&mut bytes).map_err(|error| failed(&error))?;
+    getrandom::fill(&mut bytes).map_err(|error| serve_failure(&error))?;
     Ok(bytes.iter().map(|byte| format!("{byte:02x}")).collect())
 }
 
 /// Whether a request has this token.
-pub fn knows(headers: &HeaderMap, token: &str) -> bool {
+pub fn has_token(headers: &HeaderMap, token: &str) -> bool {
     headers
-        .get(TOKEN)
+        .get(TOKEN_HEADER)
         .is_some_and(|known| known.as_bytes() == token.as_bytes())
 }
 
-fn router(served: Served) -> Router {
+fn build_router(state: ServerState) -> Router {
     Router::new()
-        .route("/.live", get(live))
-        .route("/.edit", post(edit))
-        .fallback(get(page))
-        .with_state(served)
-        .layer(from_fn(only_here))
+        .route("/.live", get(stream_status))
+        .route("/.edit", post(forward_editor_request))
+        .fallback(get(serve_page))
+        .with_state(state)
+        .layer(from_fn(reject_foreign_hosts))
 }
 
 /// Passes on the question of a page on which somebody edits the deck. Only such a page knows the
 /// token, and a browser sends the header to other websites only if they allow it.
-async fn edit(State(served): State<Served>, request: Request) -> Response {
-    if !knows(request.headers(), &served.token) {
-        let words = "`synod watch` has been started again; reload the page\n";
-        return (StatusCode::FORBIDDEN, words).into_response();
+async fn forward_editor_request(State(state): State<ServerState>, request: Request) -> Response {
+    if !has_token(request.headers(), &state.token) {
+        let message = "`synod watch` has been started again; reload the page\n";
+        return (StatusCode::FORBIDDEN, message).into_response();
     }
-    let Ok(text) = to_bytes(request.into_body(), QUESTION_MAX).await else {
-        let limit = QUESTION_MAX >> 20;
-        let words = format!("this change is larger than {limit} MB, so it was not saved\n");
-        return (StatusCode::PAYLOAD_TOO_LARGE, words).into_response();
+    let Ok(body) = to_bytes(request.into_body(), REQUEST_BYTES_MAX).await else {
+        let limit = REQUEST_BYTES_MAX >> 20;
+        let message = format!("this change is larger than {limit} MB, so it was not saved\n");
+        return (StatusCode::PAYLOAD_TOO_LARGE, message).into_response();
     };
 
-    let (reply, answer) = oneshot::channel();
-    let question = Question {
-        text: text.to_vec(),
+    let (reply, response) = oneshot::channel();
+    let editor_request = EditorRequest {
+        body: body.to_vec(),
         reply,
     };
-    let _ = served.wake.send(Wake::Asked(question));
-    match answer.await {
-        Ok(answer) => answer.to_string().into_response(),
+    let _ = state
+        .event_sender
+        .send(WatchEvent::EditorRequest(editor_request));
+    match response.await {
+        Ok(response) => response.to_string().into_response(),
         Err(_) => StatusCode::SERVICE_UNAVAILABLE.into_response(),
     }
 }
 
 /// Rejects requests that were sent to another host name, because these could come from a malicious
 /// website: it can make its own name lead to this machine (DNS rebinding).
-pub async fn only_here(request: Request, next: Next) -> Response {
+pub async fn reject_foreign_hosts(request: Request, next: Next) -> Response {
     let host = request
         .headers()
         .get(header::HOST)
         .and_then(|host| host.to_str().ok());
-    if host.is_some_and(is_this_machine) {
+    if host.is_some_and(is_loopback_host) {
         next.run(request).await
     } else {
-        (StatusCode::MISDIRECTED_REQUEST, ELSEWHERE).into_response()
+        (StatusCode::MISDIRECTED_REQUEST, FOREIGN_HOST_HELP).into_response()
     }
 }
 
 /// Whether a `Host` header names this machine. No website can have one of these names. The port may
 /// be any: browsers leave out port 80, and a forwarded port has another number.
-fn is_this_machine(host: &str) -> bool {
+fn is_loopback_host(host: &str) -> bool {
     let (name, port) = host.rsplit_once(':').unwrap_or((host, "0"));
     let name = if port.parse::<u16>().is_ok() {
         name
@@ -232,8 +234,8 @@ fn is_this_machine(host: &str) -> bool {
         .any(|known| name.eq_ignore_ascii_case(known))
 }
 
-async fn live(State(served): State<Served>) -> impl IntoResponse {
-    let events = WatchStream::new(served.seen)
+async fn stream_status(State(state): State<ServerState>) -> impl IntoResponse {
+    let events = WatchStream::new(state.deck_updates)
         .map(|deck| Ok::<_, Infallible>(Event::default().data(deck.news())));
     // A server in between that compresses what it passes on would keep the events for itself.
     let headers = [(header::CACHE_CONTROL, "no-cache, no-transform")];
@@ -241,30 +243,30 @@ async fn live(State(served): State<Served>) -> impl IntoResponse {
 }
 
 /// Serves a page or a script by its name. Nothing else is available.
-async fn page(State(served): State<Served>, request: Request) -> Response {
+async fn serve_page(State(state): State<ServerState>, request: Request) -> Response {
     let path = request.uri().path().trim_start_matches('/');
     if let Some((_, script)) = SCRIPTS.iter().find(|(name, _)| *name == path) {
-        return found("text/javascript; charset=utf-8", (*script).to_string());
+        return text_response("text/javascript; charset=utf-8", (*script).to_string());
     }
 
     // Other pages show this one in a frame, as in a talk.
-    let place = request.headers().get("sec-fetch-dest");
-    let is_page = place.is_none_or(|place| place == "document");
-    let token = if is_page { &served.token } else { "" };
+    let destination = request.headers().get("sec-fetch-dest");
+    let is_page = destination.is_none_or(|it| it == "document");
+    let token = if is_page { &state.token } else { "" };
 
-    let deck = served.seen.borrow().clone();
+    let deck = state.deck_updates.borrow().clone();
     match deck.page(path, request.uri().query(), token) {
         Some(page) => {
-            served.open.add(path);
-            found("text/html; charset=utf-8", page)
+            state.open.mark_served(path);
+            text_response("text/html; charset=utf-8", page)
         }
         None => (StatusCode::NOT_FOUND, "there is no such page\n").into_response(),
     }
 }
 
-fn found(kind: &'static str, text: String) -> Response {
+fn text_response(content_type: &'static str, text: String) -> Response {
     let headers = [
-        (header::CONTENT_TYPE, kind),
+        (header::CONTENT_TYPE, content_type),
         (header::CACHE_CONTROL, "no-store"),
         (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
     ];
@@ -273,7 +275,7 @@ fn found(kind: &'static str, text: String) -> Response {
 
 #[cfg(test)]
 mod tests {
-    use super::is_this_machine;
+    use super::is_loopback_host;
 
     #[test]
     fn only_names_that_no_website_can_have_are_those_of_this_machine() {
@@ -285,7 +287,7 @@ mod tests {
             "[::1]",
             "[::1]:9",
         ] {
-            assert!(is_this_machine(host), "{host}");
+            assert!(is_loopback_host(host), "{host}");
         }
         for host in [
             "",
@@ -299,7 +301,7 @@ mod tests {
             "127.0.0.2",
             "192.168.0.1:8000",
         ] {
-            assert!(!is_this_machine(host), "{host}");
+            assert!(!is_loopback_host(host), "{host}");
         }
     }
 }

@@ -18,53 +18,72 @@ use std::ops::ControlFlow;
 
 /// What is remembered from one change to the next.
 #[derive(Default)]
-pub struct Ahead(Option<Known>);
+pub struct PreviewCache(Option<ParsedDeck>);
 
 /// A deck that had no mistakes, ready for other slides.
-struct Known {
+struct ParsedDeck {
     inputs: Inputs,
     translation: Option<Translation>,
     /// The language of the deck itself.
-    own: String,
+    deck_language: String,
     files: TemplateFiles,
     content: Content,
     templates: Templates,
 }
 
-impl Ahead {
+impl PreviewCache {
     /// The slides with these paths, as far as they are in the same language as the first one. None
     /// of them if there is a mistake.
-    pub fn slides(&mut self, inputs: &Inputs, paths: &[String]) -> BTreeMap<String, Contents> {
-        let language = paths.first().and_then(|path| split(path).0);
+    pub fn render_slides(
+        &mut self,
+        inputs: &Inputs,
+        paths: &[String],
+    ) -> BTreeMap<String, Contents> {
+        let language = paths.first().and_then(|path| split_language(path).0);
         self.0 = match self.0.take() {
-            Some(known) if known.is_enough_for(inputs, language) => known.with_slides(inputs),
-            _ => Known::of(inputs, language),
+            Some(parsed) if parsed.differs_only_in_slides(inputs, language) => {
+                parsed.reparse_slides(inputs)
+            }
+            _ => ParsedDeck::parse(inputs, language),
         };
 
-        let slides = self.0.as_ref().and_then(|known| known.slides(paths));
+        let slides = self
+            .0
+            .as_ref()
+            .and_then(|parsed| parsed.render_slides(paths));
         slides.unwrap_or_default()
     }
 }
 
-impl Known {
+impl ParsedDeck {
     /// Reads a whole deck.
-    fn of(inputs: &Inputs, language: Option<&str>) -> Option<Known> {
-        let mut found = Diagnostics::new();
+    fn parse(inputs: &Inputs, language: Option<&str>) -> Option<ParsedDeck> {
+        let mut diagnostics = Diagnostics::new();
         let translation = match language {
-            Some(tag) => Some(content::translation(&inputs.content, tag, &mut found)?),
+            Some(tag) => Some(content::translation(
+                &inputs.content,
+                tag,
+                &mut diagnostics,
+            )?),
             None => None,
         };
 
-        let files = content::template_files(&inputs.templates, &mut found);
-        let own = content::settings(&inputs.content, &files, None, &mut found)?;
-        let go_on = &mut |_: Progress<'_>| ControlFlow::Continue(());
-        let content = content::read(inputs, translation.as_ref(), &files, go_on, &mut found);
-        let templates = Templates::new(&files, &own.theme, &content.words, &mut found);
+        let files = content::template_files(&inputs.templates, &mut diagnostics);
+        let settings = content::settings(&inputs.content, &files, None, &mut diagnostics)?;
+        let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
+        let content = content::read(
+            inputs,
+            translation.as_ref(),
+            &files,
+            on_progress,
+            &mut diagnostics,
+        );
+        let templates = Templates::new(&files, &settings.theme, &content.words, &mut diagnostics);
 
-        (!any_mistake(&found)).then(|| Known {
+        (!any_mistake(&diagnostics)).then(|| ParsedDeck {
             inputs: inputs.clone(),
             translation,
-            own: own.language,
+            deck_language: settings.language,
             files,
             content,
             templates,
@@ -72,7 +91,7 @@ impl Known {
     }
 
     /// Whether only the table of slides is different in a deck.
-    fn is_enough_for(&self, inputs: &Inputs, language: Option<&str>) -> bool {
+    fn differs_only_in_slides(&self, inputs: &Inputs, language: Option<&str>) -> bool {
         let table = content::table_file(&inputs.content, "slides");
         let [before, now] = [&self.inputs, inputs].map(|inputs| {
             let files = inputs.content.files.iter();
@@ -86,53 +105,56 @@ impl Known {
     }
 
     /// The same with the slides of this deck.
-    fn with_slides(mut self, inputs: &Inputs) -> Option<Known> {
-        let mut found = Diagnostics::new();
+    fn reparse_slides(mut self, inputs: &Inputs) -> Option<ParsedDeck> {
+        let mut diagnostics = Diagnostics::new();
         // A translation notes what it is asked for, so ours would grow with every change.
         let translation = self
             .language()
-            .and_then(|tag| content::translation(&inputs.content, tag, &mut found));
+            .and_then(|tag| content::translation(&inputs.content, tag, &mut diagnostics));
         let deck = content::read_slides(
             inputs,
             translation.as_ref(),
             &self.files,
             &self.content,
-            &mut found,
+            &mut diagnostics,
         );
 
         self.content.deck = deck;
-        (!any_mistake(&found)).then_some(self)
+        (!any_mistake(&diagnostics)).then_some(self)
     }
 
-    fn slides(&self, paths: &[String]) -> Option<BTreeMap<String, Contents>> {
+    fn render_slides(&self, paths: &[String]) -> Option<BTreeMap<String, Contents>> {
         let Content { deck, looks, .. } = &self.content;
         let deck = deck.as_ref()?;
         let scenes = by_slide(deck, &self.content.scenes);
 
         let translation = self.translation.as_ref();
-        let languages = other_languages(&self.inputs, translation, &self.own, &self.files);
+        let languages =
+            other_languages(&self.inputs, translation, &self.deck_language, &self.files);
         let series = self.inputs.series.as_ref();
         let pages = Pages::new(deck, looks, &self.templates, series, languages);
 
-        let made = paths.iter().filter_map(|path| {
-            let (language, name) = split(path);
-            let nth = deck.slides.iter().position(|slide| slide.page == name);
-            let nth = nth.filter(|_| language == self.language())?;
+        let rendered = paths.iter().filter_map(|path| {
+            let (language, name) = split_language(path);
+            let index = deck.slides.iter().position(|slide| slide.page == name);
+            let index = index.filter(|_| language == self.language())?;
 
-            let page = pages.slide(nth, &scenes, &mut Diagnostics::new())?;
+            let page = pages.slide(index, &scenes, &mut Diagnostics::new())?;
             Some((path.clone(), page.html))
         });
-        Some(made.collect())
+        Some(rendered.collect())
     }
 
     /// The language of its translation.
     fn language(&self) -> Option<&str> {
-        self.translation.as_ref().map(|it| it.language.as_str())
+        self.translation
+            .as_ref()
+            .map(|translation| translation.language.as_str())
     }
 }
 
 /// The language of a page, if it is translated, and its name.
-fn split(path: &str) -> (Option<&str>, &str) {
+fn split_language(path: &str) -> (Option<&str>, &str) {
     match path.split_once('/') {
         Some((language, name)) => (Some(language), name),
         None => (None, path),

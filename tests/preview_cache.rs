@@ -4,7 +4,7 @@
 use crate::deck::built;
 use crate::page::shipped;
 use synod::site::Inputs;
-use synod::site::ahead::Ahead;
+use synod::site::preview::PreviewCache;
 
 /// Replaces a text in a file of a deck.
 fn change(deck: &mut Inputs, file: &str, old: &str, new: &str) {
@@ -21,7 +21,7 @@ fn slides_ahead_are_the_same_whatever_has_changed() {
     let files = &mut deck.content.files;
     files.insert("translations/de.tsv".to_string(), translation);
 
-    let mut ahead = Ahead::default();
+    let mut previews = PreviewCache::default();
     for (page, file, old, new) in [
         ("22.html", "deck.toml", "title = \"", "title = \"New: "),
         ("22.html", "slides.tsv", " the ", " THE "),
@@ -32,7 +32,7 @@ fn slides_ahead_are_the_same_whatever_has_changed() {
         ("de/22.html", "translations/de.tsv", "Kunde", "Kundin"),
     ] {
         change(&mut deck, file, old, new);
-        let slides = ahead.slides(&deck, &[page.into(), "overview.html".into()]);
+        let slides = previews.render_slides(&deck, &[page.into(), "overview.html".into()]);
 
         assert_eq!(slides.len(), 1, "{page} after {new}");
         let site = built(&deck);
@@ -45,7 +45,7 @@ fn slides_ahead_are_the_same_whatever_has_changed() {
 
 #[test]
 fn no_slide_is_ahead_of_a_mistake() {
-    let (mut deck, mut ahead) = (shipped(), Ahead::default());
+    let (mut deck, mut previews) = (shipped(), PreviewCache::default());
     let open = ["1.html".to_string()];
     for (old, new, n_slides) in [
         ("\n9\t", "\n9\t", 1),
@@ -53,6 +53,10 @@ fn no_slide_is_ahead_of_a_mistake() {
         ("\nx\t", "\n9\t", 1),
     ] {
         change(&mut deck, "slides.tsv", old, new);
-        assert_eq!(ahead.slides(&deck, &open).len(), n_slides, "{new}");
+        assert_eq!(
+            previews.render_slides(&deck, &open).len(),
+            n_slides,
+            "{new}"
+        );
     }
 }

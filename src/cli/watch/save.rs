@@ -13,24 +13,24 @@ use std::path::{Path, PathBuf};
 use tokio::sync::oneshot::Sender;
 
 /// What a page asks, and where the answer goes.
-pub struct Question {
+pub struct EditorRequest {
     /// The question, as JSON.
-    pub text: Vec<u8>,
+    pub body: Vec<u8>,
     /// Takes the answer.
     pub reply: Sender<Value>,
 }
 
 /// Writes files of a deck, or none of them if one cannot be written.
-pub fn write(options: &Options, files: &[FileChange]) -> Result<(), Refusal> {
+pub fn save_files(options: &Options, files: &[FileChange]) -> Result<(), Refusal> {
     let mut paths = Vec::new();
     for file in files {
-        paths.push(writable(&options.content, &file.name)?);
+        paths.push(resolve_writable_path(&options.content, &file.name)?);
     }
 
-    for (nth, (path, file)) in paths.iter().zip(files).enumerate() {
-        if let Err(failure) = put(path, file.after.as_deref()) {
-            for (path, file) in paths.iter().zip(files).take(nth) {
-                let _ = put(path, file.before.as_deref());
+    for (index, (path, file)) in paths.iter().zip(files).enumerate() {
+        if let Err(failure) = write_or_remove(path, file.after.as_deref()) {
+            for (path, file) in paths.iter().zip(files).take(index) {
+                let _ = write_or_remove(path, file.before.as_deref());
             }
             return Err(Refusal::Cannot(failure.into_message()));
         }
@@ -39,7 +39,7 @@ pub fn write(options: &Options, files: &[FileChange]) -> Result<(), Refusal> {
 }
 
 /// Gives a file these contents, or removes it.
-fn put(path: &Path, bytes: Option<&[u8]>) -> Result<(), Failure> {
+fn write_or_remove(path: &Path, bytes: Option<&[u8]>) -> Result<(), Failure> {
     match bytes {
         Some(bytes) => disk::rewrite(path, bytes),
         None => disk::remove(path),
@@ -48,23 +48,23 @@ fn put(path: &Path, bytes: Option<&[u8]>) -> Result<(), Failure> {
 
 /// Where a file of a deck is written. It must be in the folder of the deck, and no other program
 /// may have it open with changes that would be lost.
-fn writable(content: &Path, name: &str) -> Result<PathBuf, Refusal> {
+fn resolve_writable_path(content: &Path, name: &str) -> Result<PathBuf, Refusal> {
     let path = content.join(name);
-    let cannot = |failure: Failure| Refusal::Cannot(failure.into_message());
+    let to_refusal = |failure: Failure| Refusal::Cannot(failure.into_message());
     // A deck may not have any protocols yet.
     let folder = path.parent().unwrap_or(content);
-    disk::make_folder(folder).map_err(cannot)?;
-    let real = disk::real(&path).map_err(cannot)?;
-    if !real.starts_with(disk::real(content).map_err(cannot)?) {
+    disk::make_folder(folder).map_err(to_refusal)?;
+    let real = disk::real(&path).map_err(to_refusal)?;
+    if !real.starts_with(disk::real(content).map_err(to_refusal)?) {
         return Err(Refusal::Cannot(format!(
             "`{name}` is a link to a file outside of this deck; change it there"
         )));
     }
 
-    for (start, end, program) in LOCKS {
-        let mut lock = OsString::from(start);
+    for (prefix, suffix, program) in LOCK_FILES {
+        let mut lock = OsString::from(prefix);
         lock.push(path.file_name().unwrap_or_default());
-        lock.push(end);
+        lock.push(suffix);
         let lock = path.with_file_name(lock);
         if lock.symlink_metadata().is_ok() {
             return Err(Refusal::Cannot(format!(
@@ -74,12 +74,12 @@ fn writable(content: &Path, name: &str) -> Result<PathBuf, Refusal> {
             )));
         }
     }
-    disk::check_writable(&path).map_err(cannot)?;
+    disk::check_writable(&path).map_err(to_refusal)?;
     Ok(real)
 }
 
 /// What stands before and after the name of a file in the name of its lock, and whose lock it is.
-const LOCKS: [(&str, &str, &str); 3] = [
+const LOCK_FILES: [(&str, &str, &str); 3] = [
     (".~lock.", "#", "LibreOffice"),
     ("~$", "", "Excel"),
     (".#", "", "Emacs"),
