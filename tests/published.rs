@@ -220,7 +220,7 @@ fn published_decks_are_short_and_show_why_each_rule_is_needed() {
                     play.without
                 );
             }
-            shown.extend(play.setting.without.into_iter().chain(play.setting.with));
+            shown.extend(play.without.into_iter().chain(play.with));
         }
         assert_eq!(shown, labels, "{name} has a scene for each labelled line");
     }

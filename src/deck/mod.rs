@@ -6,6 +6,7 @@
 
 pub mod caption;
 pub mod code;
+pub mod columns;
 mod drawing;
 mod filler;
 mod foreign;
@@ -38,6 +39,21 @@ use std::sync::Arc;
 pub const ROLES: [&str; 7] = [
     "client", "server", "primary", "replica", "proposer", "acceptor", "learner",
 ];
+
+/// The part of the editor in which a column, a scene key or another text appears.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Group {
+    /// The texts and settings of the current slide.
+    Slide,
+    /// The run that its scene narrates, and the questions about it.
+    Story,
+    /// The actors in its scene, and what readers can do to them.
+    Picture,
+    /// The protocol that its scene plays.
+    Protocol,
+    /// Everything that is the same on all slides.
+    Deck,
+}
 
 /// The texts of a deck.
 #[derive(Debug)]

@@ -1,10 +1,10 @@
 //! Turns the table of slides into slides, in their order.
 
 use crate::deck::caption::{self, Caption, Captions, Images};
+use crate::deck::columns::{COLUMNS, SlideColumn, TextFormat};
 use crate::deck::pages::PageNames;
 use crate::deck::pictures::{self, SceneNames};
 use crate::diagnostic::{Diagnostic, Diagnostics, Place, Source, any_mistake, is_enough, short};
-use crate::table::header::Column;
 use crate::table::tsv::{self, Cell, Row, Table};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -12,88 +12,8 @@ use std::sync::Arc;
 /// The maximum state number of a slide.
 pub const STATE_MAX: u32 = 9_999_999;
 
-/// The columns. Slides read them by name, so a new column needs a line here, a field of [`Slide`],
-/// and a line in [`Order::slide`].
-pub const COLUMNS: &[Column] = &[
-    Column {
-        name: "state",
-        kind: "int",
-        optional: true,
-    },
-    Column {
-        name: "title",
-        kind: "string",
-        optional: false,
-    },
-    Column {
-        name: "subtitle",
-        kind: "string",
-        optional: false,
-    },
-    Column {
-        name: "opacity",
-        kind: "float",
-        optional: true,
-    },
-    Column {
-        name: "prevenabled",
-        kind: "int",
-        optional: true,
-    },
-    Column {
-        name: "nextenabled",
-        kind: "int",
-        optional: true,
-    },
-    Column {
-        name: "resetenabled",
-        kind: "int",
-        optional: true,
-    },
-    Column {
-        name: "notes",
-        kind: "string",
-        optional: true,
-    },
-    Column {
-        name: "headline",
-        kind: "string",
-        optional: true,
-    },
-    Column {
-        name: "question",
-        kind: "string",
-        optional: true,
-    },
-    Column {
-        name: "more",
-        kind: "string",
-        optional: true,
-    },
-    Column {
-        name: "scene",
-        kind: "string",
-        optional: true,
-    },
-    Column {
-        name: "hidden",
-        kind: "int",
-        optional: true,
-    },
-    Column {
-        name: "onebyone",
-        kind: "int",
-        optional: true,
-    },
-    Column {
-        name: "page",
-        kind: "int",
-        optional: true,
-    },
-];
-
 /// The columns for the number of a slide. Those in `state` also sort the slides.
-const NUMBERS: [&str; 2] = ["state", "page"];
+const NUMBERS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page];
 
 /// The slides of a table.
 #[derive(Debug, Default)]
@@ -142,6 +62,37 @@ pub struct Slide {
 }
 
 impl Slide {
+    /// Returns the rendered text of a column, or `None` if it is not a text column.
+    pub fn text(&self, column: SlideColumn) -> Option<&Caption> {
+        // No wildcard: a new column must not compile before it is listed here.
+        match column {
+            SlideColumn::Title => Some(&self.title),
+            SlideColumn::Headline => Some(&self.headline),
+            SlideColumn::Question => Some(&self.question),
+            SlideColumn::Subtitle => Some(&self.caption),
+            SlideColumn::More => Some(&self.more),
+            SlideColumn::Notes => Some(&self.notes),
+            SlideColumn::State
+            | SlideColumn::Opacity
+            | SlideColumn::PrevEnabled
+            | SlideColumn::NextEnabled
+            | SlideColumn::ResetEnabled
+            | SlideColumn::Scene
+            | SlideColumn::Hidden
+            | SlideColumn::OneByOne
+            | SlideColumn::Page => None,
+        }
+    }
+
+    /// Returns the rendered texts of the columns that pass a test, in the order of the schema.
+    pub fn texts_where(
+        &self,
+        test: fn(SlideColumn) -> bool,
+    ) -> impl Iterator<Item = (SlideColumn, &Caption)> {
+        let columns = SlideColumn::ALL.iter().filter(move |column| test(**column));
+        columns.filter_map(|column| Some((*column, self.text(*column)?)))
+    }
+
     /// The headline of the slide, or else its title. May be empty.
     pub fn heading(&self) -> &Caption {
         if self.headline.text.is_empty() {
@@ -191,7 +142,7 @@ pub fn read(
 
     let named = rows
         .iter()
-        .filter_map(|it| Some((it.state, filled(&table, it.row, "scene")?)));
+        .filter_map(|it| Some((it.state, filled(&table, it.row, SlideColumn::Scene)?)));
     let shown = pictures::shown(scenes, named.collect(), diagnostics);
     let order = Order::of(&table, rows, shown, has_numbers, diagnostics);
 
@@ -227,11 +178,8 @@ pub fn read(
     // Hidden slides need no translation now, but nobody should be told to remove the one they have.
     if let Some(translation) = captions.translation {
         for NumberedRow { row, .. } in &order.hidden {
-            let columns = ["title", "headline", "question", "subtitle", "more", "notes"];
-            for cell in columns
-                .into_iter()
-                .filter_map(|name| cell(&table, row, name))
-            {
+            let columns = SlideColumn::text_columns().into_iter();
+            for cell in columns.filter_map(|column| cell(&table, row, column)) {
                 translation.name(cell.text);
             }
         }
@@ -263,11 +211,15 @@ struct NumberedRow<'t> {
 /// The rows with their numbers, in the order of the slides: by `state` if every row has one,
 /// otherwise as written. A row without a number gets one that no other row has.
 fn in_order<'t>(table: &'t Table, diagnostics: &mut Diagnostics) -> Vec<NumberedRow<'t>> {
-    let [is_sorted, has_pages] = NUMBERS.map(|name| table.heading(name).is_some());
+    let [is_sorted, has_pages] = NUMBERS.map(|column| table.heading(column.name()).is_some());
     if is_sorted && has_pages {
         tell_both(table, diagnostics);
     }
-    let column = if is_sorted { "state" } else { "page" };
+    let column = if is_sorted {
+        SlideColumn::State
+    } else {
+        SlideColumn::Page
+    };
 
     let mut places = BTreeMap::new();
     let states: Vec<Option<u32>> = table
@@ -305,7 +257,7 @@ fn in_order<'t>(table: &'t Table, diagnostics: &mut Diagnostics) -> Vec<Numbered
 fn own_number(
     table: &Table,
     row: &Row,
-    column: &str,
+    column: SlideColumn,
     places: &mut BTreeMap<u32, Place>,
     diagnostics: &mut Diagnostics,
 ) -> Option<u32> {
@@ -313,7 +265,7 @@ fn own_number(
     let cell = filled(table, row, column).filter(|_| !is_enough(diagnostics))?;
     let state = state(&cell, diagnostics)?;
     if let Some(first) = places.get(&state) {
-        diagnostics.push(twice(column, state, cell.place, first.clone()));
+        diagnostics.push(twice(column.name(), state, cell.place, first.clone()));
         return None;
     }
 
@@ -349,8 +301,7 @@ impl<'t> Order<'t> {
 
         let (mut left, mut hidden, mut unexpected) = (Vec::new(), Vec::new(), Vec::new());
         for one in rows {
-            let cell = filled(table, one.row, "hidden");
-            let is_told = cell.is_some_and(|cell| flag(&cell, "hidden", diagnostics));
+            let is_told = flag(table, one.row, SlideColumn::Hidden, diagnostics).unwrap_or(false);
             if one.row.is_hidden && !is_told {
                 unexpected.push(first(table, one.row).place);
             }
@@ -415,25 +366,8 @@ impl<'t> Order<'t> {
             row, state, name, ..
         } = &self.rows[nth];
 
-        let [title, headline, question] = ["title", "headline", "question"].map(|name| {
-            let cell = seen(table, row, name);
-            cell.map(|cell| caption::line(&cell, captions, diagnostics))
-                .unwrap_or_default()
-        });
-
-        let mut read = |name, images| {
-            let cell = seen(table, row, name);
-            cell.map(|cell| caption::read(&cell, images, captions, diagnostics))
-                .unwrap_or_default()
-        };
-        let caption = read("subtitle", Images::Apart);
-        let more = read("more", Images::Inside);
-
-        let notes = cell(table, row, "notes");
-        let notes = notes.map(|cell| caption::notes(&cell, captions, diagnostics));
-        let is_one_by_one =
-            filled(table, row, "onebyone").is_some_and(|cell| flag(&cell, "onebyone", diagnostics));
         let former = name.as_ref().filter(|_| nth > 0);
+        let mut render = |column| render_text(table, row, column, captions, diagnostics);
 
         Slide {
             state: *state,
@@ -441,15 +375,16 @@ impl<'t> Order<'t> {
             page: self.page(nth),
             former_page: former.map(|_| format!("{state}.html")),
             scene: self.shown.get(state).map(ToString::to_string),
-            title,
-            headline,
-            question,
-            caption,
-            is_one_by_one,
-            more,
-            opacity: filled(table, row, "opacity").map_or(1.0, |cell| opacity(&cell, diagnostics)),
+            title: render(SlideColumn::Title),
+            headline: render(SlideColumn::Headline),
+            question: render(SlideColumn::Question),
+            caption: render(SlideColumn::Subtitle),
+            more: render(SlideColumn::More),
+            notes: render(SlideColumn::Notes),
+            is_one_by_one: flag(table, row, SlideColumn::OneByOne, diagnostics).unwrap_or(false),
+            opacity: filled(table, row, SlideColumn::Opacity)
+                .map_or(1.0, |cell| opacity(&cell, diagnostics)),
             ways: ways(table, row, diagnostics),
-            notes: notes.unwrap_or_default(),
             place: first(table, row).place,
         }
     }
@@ -473,11 +408,16 @@ pub fn written(source: &Arc<Source>) -> Vec<WrittenSlide> {
     let table = tsv::read(source, COLUMNS, &mut mistakes);
     let rows = in_order(&table, &mut mistakes);
     let slide = |one: NumberedRow<'_>| {
-        let told = filled(&table, one.row, "hidden")
-            .is_some_and(|cell| flag(&cell, "hidden", &mut Diagnostics::new()));
-        let cells = COLUMNS.iter().filter_map(|column| {
-            let cell = cell(&table, one.row, column.name)?;
-            Some((column.name, cell.text.to_string()))
+        let told = flag(
+            &table,
+            one.row,
+            SlideColumn::Hidden,
+            &mut Diagnostics::new(),
+        )
+        .unwrap_or(false);
+        let cells = SlideColumn::ALL.iter().filter_map(|column| {
+            let cell = cell(&table, one.row, *column)?;
+            Some((column.name(), cell.text.to_string()))
         });
         WrittenSlide {
             row: one.nth,
@@ -489,10 +429,33 @@ pub fn written(source: &Arc<Source>) -> Vec<WrittenSlide> {
     rows.into_iter().map(slide).collect()
 }
 
+/// Translates the Markdown in a text column and renders it in the format that the schema gives.
+fn render_text(
+    table: &Table,
+    row: &Row,
+    column: SlideColumn,
+    captions: &Captions<'_>,
+    diagnostics: &mut Diagnostics,
+) -> Caption {
+    let Some(cell) = seen(table, row, column) else {
+        return Caption::default();
+    };
+    match column.text_format().expect("it is a text column") {
+        TextFormat::Line => caption::line(&cell, captions, diagnostics),
+        TextFormat::Caption => caption::read(&cell, Images::Apart, captions, diagnostics),
+        TextFormat::Block => caption::read(&cell, Images::Inside, captions, diagnostics),
+        TextFormat::Notes => caption::notes(&cell, captions, diagnostics),
+    }
+}
+
 /// What a reader may do on the slide of a row: everything, unless the row says otherwise.
 fn ways(table: &Table, row: &Row, diagnostics: &mut Diagnostics) -> Ways {
-    let [back, on, reset] = ["prevenabled", "nextenabled", "resetenabled"]
-        .map(|name| filled(table, row, name).is_none_or(|cell| flag(&cell, name, diagnostics)));
+    let [back, on, reset] = [
+        SlideColumn::PrevEnabled,
+        SlideColumn::NextEnabled,
+        SlideColumn::ResetEnabled,
+    ]
+    .map(|column| flag(table, row, column, diagnostics).unwrap_or(true));
     Ways { back, on, reset }
 }
 
@@ -516,20 +479,19 @@ fn warn_of_hidden_rows(rows: &[Place], diagnostics: &mut Diagnostics) {
 fn first<'t>(table: &'t Table, row: &'t Row) -> Cell<'t> {
     let first = NUMBERS
         .iter()
-        .find_map(|name| cell(table, row, name))
-        .or_else(|| cell(table, row, "title"));
+        .find_map(|column| cell(table, row, *column))
+        .or_else(|| cell(table, row, SlideColumn::Title));
     first.expect("every row has a title")
 }
 
 /// The cell of a row in a column, if the table has that column.
-fn cell<'t>(table: &'t Table, row: &'t Row, name: &str) -> Option<Cell<'t>> {
-    let nth = COLUMNS.iter().position(|column| column.name == name);
-    table.cell(row, nth.expect("it is one of the columns"))
+fn cell<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
+    table.cell(row, column as usize)
 }
 
-/// The same for a text that readers see, unless a spreadsheet hides its column.
-fn seen<'t>(table: &'t Table, row: &'t Row, name: &str) -> Option<Cell<'t>> {
-    cell(table, row, name).filter(|cell| !is_in_hidden_column(cell))
+/// The same, unless it is a text for readers and a spreadsheet hides its column.
+fn seen<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
+    cell(table, row, column).filter(|cell| !(column.is_public_text() && is_in_hidden_column(cell)))
 }
 
 fn is_in_hidden_column(cell: &Cell<'_>) -> bool {
@@ -539,8 +501,10 @@ fn is_in_hidden_column(cell: &Cell<'_>) -> bool {
 
 /// Warns about texts that readers would see if a spreadsheet did not hide their column.
 fn warn_of_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
-    for name in ["title", "headline", "question", "subtitle", "more"] {
-        let cells = table.rows.iter().filter_map(|row| cell(table, row, name));
+    let columns = SlideColumn::text_columns().into_iter();
+    for column in columns.filter(|column| column.is_public_text()) {
+        let name = column.name();
+        let cells = table.rows.iter().filter_map(|row| cell(table, row, column));
         if let Some(Cell { place, .. }) = cells.into_iter().find(is_in_hidden_column) {
             let message = format!("the column `{name}` is hidden, so its texts are on no slide");
             let help = "show the column in the spreadsheet, or remove it";
@@ -550,8 +514,8 @@ fn warn_of_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
 }
 
 /// The cell of a row in a column, unless it is empty.
-fn filled<'t>(table: &'t Table, row: &'t Row, name: &str) -> Option<Cell<'t>> {
-    cell(table, row, name).filter(|cell| !cell.text.trim().is_empty())
+fn filled<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
+    cell(table, row, column).filter(|cell| !cell.text.trim().is_empty())
 }
 
 fn state(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> Option<u32> {
@@ -583,7 +547,7 @@ fn whole(text: &str) -> Option<u32> {
 
 /// Reports that a table has both columns for numbers.
 fn tell_both(table: &Table, diagnostics: &mut Diagnostics) {
-    let [state, page] = NUMBERS.map(|name| table.heading(name));
+    let [state, page] = NUMBERS.map(|column| table.heading(column.name()));
     if let (Some(state), Some(page)) = (state, page) {
         let message = "a table has either the column `page` or the column `state`";
         let help = "keep `page` if slides come in the order of their rows, or `state` if their \
@@ -640,16 +604,23 @@ const YES: [&str; 10] = [
 ];
 const NO: [&str; 7] = ["no", "nein", "non", "false", "falsch", "faux", "falso"];
 
-fn flag(cell: &Cell<'_>, name: &str, diagnostics: &mut Diagnostics) -> bool {
+/// Parses a cell as yes or no. Returns `None` if it is empty or the table lacks the column.
+fn flag(
+    table: &Table,
+    row: &Row,
+    column: SlideColumn,
+    diagnostics: &mut Diagnostics,
+) -> Option<bool> {
+    let cell = filled(table, row, column)?;
     let (text, number) = (cell.text.trim().to_lowercase(), whole(cell.text));
     let is_yes = number == Some(1) || YES.contains(&text.as_str());
     if !is_yes && number != Some(0) && !NO.contains(&text.as_str()) {
-        let message = format!("{} is not a valid `{name}`", quoted(cell.text));
+        let message = format!("{} is not a valid `{}`", quoted(cell.text), column.name());
         diagnostics.push(
             Diagnostic::mistake(cell.place.clone(), message).help("write 0 for no or 1 for yes"),
         );
     }
-    is_yes
+    Some(is_yes)
 }
 
 #[cfg(test)]

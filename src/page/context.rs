@@ -9,6 +9,7 @@ use crate::table::keyed::Placed;
 use crate::words;
 use serde::Serialize;
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use tera::Value;
 
 /// The data that every page needs.
@@ -381,8 +382,10 @@ pub struct SlideWords<'a> {
     pub opens: bool,
     /// Always false. Templates from earlier versions read it to put the text beside the headline.
     pub beside: bool,
-    /// Further details for the reader: sanitized HTML, or empty.
-    pub more: &'a str,
+    /// The text columns that templates get under their own name, such as `more`: sanitized HTML,
+    /// or empty.
+    #[serde(flatten)]
+    pub columns: BTreeMap<&'static str, &'a str>,
     /// The previous page, if the slide links back.
     pub prev: Option<String>,
     /// The next page, if the slide links forward.
@@ -434,8 +437,9 @@ pub struct DareWords {
 pub struct PlayWords {
     /// The answers from which readers choose before the story.
     pub answers: Vec<AnswerWords>,
-    /// The texts of the buttons below the picture, as sanitized HTML.
-    pub buttons: Vec<String>,
+    /// The texts of the controls under the name of their key, such as `buttons`, as sanitized HTML.
+    #[serde(flatten)]
+    pub controls: BTreeMap<&'static str, Vec<String>>,
     /// Whether a table of values is open beside the picture.
     pub values: bool,
     /// Whether readers decide which message arrives next.

@@ -1,5 +1,6 @@
 //! Turns a deck into its overview page, where the browser's search finds the text of every slide.
 
+use crate::deck::columns::SlideColumn;
 use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::stage;
@@ -59,7 +60,8 @@ fn small(pages: &Pages<'_>, slide: &Slide, scene: Option<&Scene>) -> SmallSlide 
 fn words(slide: &Slide, scene: Option<&Scene>) -> String {
     let is_visible = slide.opacity > 0.0;
     let caption = is_visible.then_some(slide.caption.text.as_str());
-    let more = [&slide.question.text, &slide.more.text].map(String::as_str);
+    let more = slide.texts_where(SlideColumn::is_template_text);
+    let more = more.map(|(_, text)| text.text.as_str());
 
     let play = scene.and_then(|scene| scene.play.as_ref());
     let beats = play.into_iter().flat_map(|play| &play.story.beats);
@@ -72,6 +74,7 @@ fn words(slide: &Slide, scene: Option<&Scene>) -> String {
 
     let texts: Vec<&str> = caption
         .into_iter()
+        .chain([slide.question.text.as_str()])
         .chain(more)
         .chain(beats.map(|beat| beat.text.as_str()))
         .chain(answers.iter().map(String::as_str))

@@ -45,8 +45,7 @@ pub fn has_any(scene: &Scene) -> bool {
         || play.findings.dare.is_some()
         || play.endings.is_some() && !play.findings.endings.is_empty()
         || !play.numbers.is_empty()
-        || !play.buttons.is_empty()
-        || !play.values.is_empty()
+        || play.controls.needs_player_parts()
 }
 
 #[cfg(test)]

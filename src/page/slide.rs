@@ -3,6 +3,7 @@
 use crate::deck::Deck;
 use crate::deck::caption::Caption;
 use crate::deck::code::escaped;
+use crate::deck::columns::SlideColumn;
 use crate::deck::slides::Slide;
 use crate::diagnostic::Diagnostics;
 use crate::draw::lanes;
@@ -194,7 +195,7 @@ impl<'a> Pages<'a> {
                 plain: is_plain,
                 opens: is_opening,
                 beside: false,
-                more: &slide.more.html,
+                columns: template_columns(slide),
                 prev: before,
                 next: after.or_else(|| next_deck.as_ref().map(|onward| onward.page.clone())),
                 first: nth == 0,
@@ -428,6 +429,26 @@ pub(super) fn text_style<'t>(mut texts: impl Iterator<Item = &'t str>) -> &'stat
     if is_needed { "text" } else { "" }
 }
 
+/// Returns the HTML of the columns that templates get under their own name.
+fn template_columns(slide: &Slide) -> BTreeMap<&'static str, &str> {
+    let texts = slide.texts_where(SlideColumn::is_template_text);
+    texts
+        .map(|(column, text)| (column.name(), text.html.as_str()))
+        .collect()
+}
+
+/// Returns the HTML of the controls of a scene, by the name of their key.
+fn control_texts(play: &Play) -> BTreeMap<&'static str, Vec<String>> {
+    let keys = play.controls.texts_by_key().into_iter();
+    keys.map(|(key, texts)| {
+        (
+            key.name(),
+            texts.iter().map(|text| text.html.clone()).collect(),
+        )
+    })
+    .collect()
+}
+
 /// Returns all texts of a slide as HTML.
 pub(super) fn texts<'s>(
     slide: &'s Slide,
@@ -438,18 +459,8 @@ pub(super) fn texts<'s>(
     let told = beats.map(|beat| beat.html.as_str());
     let about = play.map(|play| play.about.as_str());
 
-    let Slide {
-        title,
-        headline,
-        question,
-        caption,
-        more,
-        ..
-    } = slide;
-    let headings = [title, headline, question].map(|line| &line.html);
-    let all = [&caption.html, &caption.images, &more.html]
-        .into_iter()
-        .chain(headings);
+    let columns = slide.texts_where(SlideColumn::is_public_text);
+    let all = columns.flat_map(|(_, text)| [&text.html, &text.images]);
     all.map(String::as_str).chain(told).chain(about)
 }
 
@@ -595,16 +606,12 @@ fn play_words(play: &Play, casts: Vec<OtherCast>, looks: &Looks) -> PlayWords {
         about: play.about.clone(),
         listing: listing::listing(&play.whole, &lacking, &switches, looks),
         answers: answers(play),
-        buttons: play
-            .buttons
-            .iter()
-            .map(|button| button.html.clone())
-            .collect(),
-        values: !play.values.is_empty(),
+        controls: control_texts(play),
+        values: !play.controls.values.is_empty(),
         network: play.drive.is_network(),
         dare: dare.map(|dare| dare_words(play, dare)),
         endings: endings(play),
-        reveal: play.reveal.map(|(actor, register)| {
+        reveal: play.controls.reveal.map(|(actor, register)| {
             let value = &play.opening.actors[usize::from(actor.0)].registers[register];
             show::value(&play.program, &play.cluster, value)
         }),
@@ -695,7 +702,7 @@ pub(super) fn answers(play: &Play) -> Vec<AnswerWords> {
 
 fn dare_words(play: &Play, dare: &Dare) -> DareWords {
     let least = dare.run.as_ref().map(|run| run.len().to_string());
-    let never = play.never.as_ref().map(|never| never.html.clone());
+    let never = play.controls.never.as_ref().map(|never| never.html.clone());
     let least = least.map(|n| play.words.with("possible_in", &[("n", &n)]));
     DareWords {
         least: least.unwrap_or_default(),

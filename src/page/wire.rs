@@ -14,7 +14,6 @@ use crate::protocol::evaluate::{Choice, SENDS_MAX};
 use crate::protocol::program::{ClaimId, Condition, Expr, MessageId, Program};
 use crate::protocol::value::LIST_MAX;
 use crate::scene::play::{Dare, Play};
-use crate::scene::setting::Setting;
 use crate::scene::verdict;
 use crate::simulation::claims;
 use crate::simulation::fault::{FAULTS, Target};
@@ -59,11 +58,11 @@ fn turned_to(variant: &Play, before: &Map<String, Value>) -> Value {
 
 /// Everything about a scene but what readers may change in it.
 fn fields(play: &Play) -> Map<String, Value> {
-    let Setting {
+    let Play {
         switched: program,
         cluster,
         ..
-    } = &play.setting;
+    } = play;
 
     let cast = program.role_ids().map(|role| cluster.of(role).count());
     let seeds = play.timings.iter().map(|timing| {
@@ -97,11 +96,11 @@ fn fields(play: &Play) -> Map<String, Value> {
         "claims": claims(play, &judged_by.claims),
         "steps": steps(play, &judged_by.steps),
         "endings": program.outcome.and(play.endings.as_ref()),
-        "reveal": play.reveal,
-        "buttons": play.buttons.iter().map(|button| {
+        "reveal": play.controls.reveal,
+        "buttons": play.controls.buttons.iter().map(|button| {
             button.acts.iter().map(|act| click(&Click { at: 0, act: *act })).collect::<Vec<_>>()
         }).collect::<Vec<_>>(),
-        "values": play.values,
+        "values": play.controls.values,
         "carried": has_menus(play).then_some(&program.carried),
         "lacks": play.switchable().filter(|label| play.lacks(label)).collect::<Vec<_>>(),
         "off": play.switchable().filter(|label| play.is_off(label)).collect::<Vec<_>>(),

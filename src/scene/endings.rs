@@ -3,12 +3,12 @@
 use crate::protocol::evaluate::Choice;
 use crate::protocol::value::ActorId;
 use crate::scene::link;
-use crate::scene::setting::Setting;
+use crate::scene::play::Play;
 use crate::simulation::chance::Stream;
 use crate::simulation::claims;
 use crate::simulation::fault::Fault;
 use crate::simulation::settle::Drive;
-use crate::simulation::timeline::{Act, Click, Stage, Timeline, Until, play};
+use crate::simulation::timeline::{self, Act, Click, Stage, Timeline, Until};
 use crate::simulation::world::World;
 use std::collections::BTreeMap;
 
@@ -24,23 +24,23 @@ const CRASHED_MS: u32 = 4_000;
 
 /// Finds a run for each of these endings by clicking at random, and returns the one with the fewest
 /// clicks as a link.
-pub fn find(setting: &Setting, endings: &BTreeMap<String, u64>) -> BTreeMap<String, String> {
+pub fn find(play: &Play, endings: &BTreeMap<String, u64>) -> BTreeMap<String, String> {
     let mut runs: BTreeMap<String, (usize, String)> = BTreeMap::new();
     let mut endless = 0;
 
     for nth in 0..TRIES {
         let mut chance = Stream::new([nth, 0, 0, 11]);
-        let timing = nth as usize % setting.timings.len();
+        let timing = nth as usize % play.timings.len();
 
-        let clicks = match setting.drive {
-            Drive::Auto => Some(automatic(setting, nth, &mut chance)),
-            Drive::Step => stepped(setting, timing, &mut chance),
+        let clicks = match play.drive {
+            Drive::Auto => Some(automatic(play, nth, &mut chance)),
+            Drive::Step => stepped(play, timing, &mut chance),
             // Its runs end wherever a reader stops.
             Drive::Network(_) => None,
         };
 
         let run = clicks.and_then(|clicks| {
-            let run = play(setting.stage(timing), &clicks, Until::Rest).ok()?;
+            let run = timeline::play(play.stage(timing), &clicks, Until::Rest).ok()?;
             Some((clicks, run))
         });
 
@@ -52,7 +52,7 @@ pub fn find(setting: &Setting, endings: &BTreeMap<String, u64>) -> BTreeMap<Stri
             continue;
         };
 
-        let Some(ending) = claims::outcome_in(setting.rules(), &run.world) else {
+        let Some(ending) = claims::outcome_in(play.rules(), &run.world) else {
             continue;
         };
 
@@ -69,19 +69,19 @@ pub fn find(setting: &Setting, endings: &BTreeMap<String, u64>) -> BTreeMap<Stri
 }
 
 /// How a run that [`find`] has found ends. `None` if it is not a run of this scene.
-pub fn of(setting: &Setting, run: &str) -> Option<String> {
+pub fn of(play: &Play, run: &str) -> Option<String> {
     let (timing, clicks) = link::read(run)?;
-    if timing >= setting.timings.len() || !clicks.iter().all(|click| fits(setting, click.act)) {
+    if timing >= play.timings.len() || !clicks.iter().all(|click| fits(play, click.act)) {
         return None;
     }
 
-    let run = play(setting.stage(timing), &clicks, Until::Rest).ok()?;
-    claims::outcome_in(setting.rules(), &run.world).filter(|_| run.idle.is_empty())
+    let run = timeline::play(play.stage(timing), &clicks, Until::Rest).ok()?;
+    claims::outcome_in(play.rules(), &run.world).filter(|_| run.idle.is_empty())
 }
 
 /// Whether all actors that a click is about exist.
-fn fits(setting: &Setting, act: Act) -> bool {
-    let is_there = |actor: ActorId| actor.0 < setting.cluster.size();
+fn fits(play: &Play, act: Act) -> bool {
+    let is_there = |actor: ActorId| actor.0 < play.cluster.size();
     match act {
         Act::Act(actor) | Act::Do(actor, _) | Act::Actor(_, actor) => is_there(actor),
         Act::Message(_, from, to, _) | Act::Deliver(from, to, _) => is_there(from) && is_there(to),
@@ -91,19 +91,19 @@ fn fits(setting: &Setting, act: Act) -> bool {
 
 /// Every actor that acts by hand is clicked at some time; later tries have more crashes. If readers
 /// may isolate actors, up to two are isolated, and half of these are healed.
-fn automatic(setting: &Setting, nth: u32, chance: &mut Stream) -> Vec<Click> {
+fn automatic(play: &Play, nth: u32, chance: &mut Stream) -> Vec<Click> {
     let mut clicks = Vec::new();
-    for actor in setting.cluster.actors() {
-        if setting.program.roles[setting.cluster.role(actor)].acts_by_hand() {
+    for actor in play.cluster.actors() {
+        if play.program.roles[play.cluster.role(actor)].acts_by_hand() {
             let at = moment(ASKED_MS, chance);
-            let act = by_hand(setting, actor, chance);
+            let act = by_hand(play, actor, chance);
             clicks.push(Click { at, act });
         }
     }
 
-    let mut service: Vec<ActorId> = setting.cluster.actors().collect();
-    service.retain(|actor| !World::is_outside(setting.rules(), *actor));
-    let can = |fault| setting.faults.has(fault) && !service.is_empty();
+    let mut service: Vec<ActorId> = play.cluster.actors().collect();
+    service.retain(|actor| !World::is_outside(play.rules(), *actor));
+    let can = |fault| play.faults.has(fault) && !service.is_empty();
 
     let crashes = if can(Fault::Kill) { nth / 20 % 4 } else { 0 };
 
@@ -146,8 +146,8 @@ fn moment(end: u32, chance: &mut Stream) -> u32 {
 
 /// A click on an actor. If it may have to choose, it does any of its actions by hand, whether or
 /// not that will be possible.
-fn by_hand(setting: &Setting, actor: ActorId, chance: &mut Stream) -> Act {
-    let role = &setting.program.roles[setting.cluster.role(actor)];
+fn by_hand(play: &Play, actor: ActorId, chance: &mut Stream) -> Act {
+    let role = &play.program.roles[play.cluster.role(actor)];
     let mut all: Vec<usize> = (0..role.rules.len()).collect();
     all.retain(|nth| role.rules[*nth].is_by_hand());
     let Some(rule) = chance.one_of(&all).filter(|_| role.has_choices()) else {
@@ -156,7 +156,7 @@ fn by_hand(setting: &Setting, actor: ActorId, chance: &mut Stream) -> Act {
 
     let has_parameter = role.rules[rule].choices().is_some();
     let nth = if has_parameter {
-        chance.below(setting.cluster.size().into()) as usize
+        chance.below(play.cluster.size().into()) as usize
     } else {
         0
     };
@@ -184,25 +184,25 @@ impl Attempt<'_> {
 /// if proposers act first, they outbid each other. It also draws how many messages are lost if
 /// readers may drop them (none, half, or all), and whether messages are duplicated and actors
 /// isolated now and then, if readers may do that.
-fn stepped(setting: &Setting, timing: usize, chance: &mut Stream) -> Option<Vec<Click>> {
-    let stage = setting.stage(timing);
+fn stepped(play: &Play, timing: usize, chance: &mut Stream) -> Option<Vec<Click>> {
+    let stage = play.stage(timing);
     let mut run = Attempt {
         stage,
         timeline: Timeline::open(stage).ok()?,
         clicks: Vec::new(),
     };
 
-    let roles = setting.program.roles.len();
+    let roles = play.program.roles.len();
     let eager: Vec<u32> = (0..roles).map(|_| 1 << (2 * chance.below(4))).collect();
 
-    let lost = if setting.faults.has(Fault::Drop) {
+    let lost = if play.faults.has(Fault::Drop) {
         chance.below(3)
     } else {
         0
     };
 
-    let copies = setting.faults.has(Fault::Duplicate) && chance.below(2) == 0;
-    let isolates = setting.faults.has(Fault::Isolate) && chance.below(2) == 0;
+    let copies = play.faults.has(Fault::Duplicate) && chance.below(2) == 0;
+    let isolates = play.faults.has(Fault::Isolate) && chance.below(2) == 0;
 
     while run.clicks.len() < CLICKS_MAX {
         let mut faults = Vec::new();
@@ -212,14 +212,14 @@ fn stepped(setting: &Setting, timing: usize, chance: &mut Stream) -> Option<Vec<
         }
 
         if isolates && chance.below(4) == 0 {
-            let actor = ActorId(chance.below(setting.cluster.size().into()) as u8);
+            let actor = ActorId(chance.below(play.cluster.size().into()) as u8);
             let is_cut_off = run.timeline.world.actors[actor].is_cut_off();
             let fault = if is_cut_off {
                 Fault::Heal
             } else {
                 Fault::Isolate
             };
-            if !World::is_outside(setting.rules(), actor) {
+            if !World::is_outside(play.rules(), actor) {
                 faults.push(Act::Actor(fault, actor));
             }
         }
@@ -240,13 +240,13 @@ fn stepped(setting: &Setting, timing: usize, chance: &mut Stream) -> Option<Vec<
         }
         run.timeline.run_out(stage, Until::Rest).ok()?;
 
-        let mut able: Vec<ActorId> = setting.cluster.actors().collect();
+        let mut able: Vec<ActorId> = play.cluster.actors().collect();
         able.retain(|actor| matches!(run.timeline.could(stage, *actor), Ok(Some(_))));
         if able.is_empty() {
             return Some(run.clicks);
         }
 
-        let weight = |actor: ActorId| eager[usize::from(setting.cluster.role(actor).0)];
+        let weight = |actor: ActorId| eager[usize::from(play.cluster.role(actor).0)];
         let chosen = weighted(&able, weight, chance)?;
         let all = run.timeline.offers(stage, chosen).ok()?;
         run.click(chance.one_of(&all)?)?;

@@ -24,7 +24,7 @@ pub fn deal(scenes: &mut [Scene]) {
     let mut cards: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     let plays = scenes.iter_mut().filter_map(|scene| {
         let play = scene.play.as_mut()?;
-        Some((&scene.name, &mut play.setting.answers))
+        Some((&scene.name, &mut play.answers))
     });
     for (name, answers) in plays.filter(|(_, answers)| !answers.is_empty()) {
         let are_numbers = answers.iter().all(|it| it.say.value.starts_with(is_digit));
@@ -107,7 +107,7 @@ impl Play {
             return;
         };
 
-        for (answer, is_right) in self.setting.answers.iter_mut().zip(&judged) {
+        for (answer, is_right) in self.answers.iter_mut().zip(&judged) {
             answer.is_right = *is_right;
         }
 

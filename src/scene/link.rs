@@ -15,7 +15,7 @@
 use crate::protocol::evaluate::Choice;
 use crate::protocol::program::Trigger;
 use crate::protocol::value::ActorId;
-use crate::scene::setting::Setting;
+use crate::scene::play::Play;
 use crate::simulation::fault::{FAULTS, Fault, Target};
 use crate::simulation::settle::Drive;
 use crate::simulation::timeline::{Act, Click, RUN_MS_MAX};
@@ -136,23 +136,22 @@ pub fn read(text: &str) -> Option<(usize, Vec<Click>)> {
 }
 
 /// Whether a reader of the scene could make this click. A page ignores all other clicks in a link.
-pub fn is_allowed(setting: &Setting, click: &Click) -> bool {
-    is_possible(setting, click)
+pub fn is_allowed(play: &Play, click: &Click) -> bool {
+    is_possible(play, click)
         && match click.act {
-            Act::Actor(fault, _) | Act::Message(fault, ..) => setting.faults.has(fault),
+            Act::Actor(fault, _) | Act::Message(fault, ..) => play.faults.has(fault),
             _ => true,
         }
 }
 
 /// The same for a story, in which every fault may happen.
-pub fn is_possible(setting: &Setting, click: &Click) -> bool {
-    let is_there = |actor: ActorId| actor.0 < setting.cluster.size();
-    let is_of_service =
-        |actor: ActorId| is_there(actor) && !World::is_outside(setting.rules(), actor);
+pub fn is_possible(play: &Play, click: &Click) -> bool {
+    let is_there = |actor: ActorId| actor.0 < play.cluster.size();
+    let is_of_service = |actor: ActorId| is_there(actor) && !World::is_outside(play.rules(), actor);
 
     let could = match click.act {
         Act::Act(actor) => is_there(actor),
-        Act::Do(actor, choice) => is_there(actor) && is_action(setting, actor, choice.rule),
+        Act::Do(actor, choice) => is_there(actor) && is_action(play, actor, choice.rule),
         Act::Actor(_, actor) => is_of_service(actor),
         Act::Message(_, from, to, _) | Act::Deliver(from, to, _) => is_there(from) && is_there(to),
         // The story is over after everything that happens in it, so its reader can always leave it.
@@ -163,10 +162,10 @@ pub fn is_possible(setting: &Setting, click: &Click) -> bool {
 }
 
 /// Whether a rule is an action that an actor performs when it is clicked.
-fn is_action(setting: &Setting, actor: ActorId, rule: usize) -> bool {
-    let rules = &setting.program.roles[setting.cluster.role(actor)].rules;
+fn is_action(play: &Play, actor: ActorId, rule: usize) -> bool {
+    let rules = &play.program.roles[play.cluster.role(actor)].rules;
     match rules.get(rule).map(|rule| &rule.trigger) {
-        Some(Trigger::Action { by_hand, .. }) => *by_hand || setting.drive == Drive::Step,
+        Some(Trigger::Action { by_hand, .. }) => *by_hand || play.drive == Drive::Step,
         _ => false,
     }
 }

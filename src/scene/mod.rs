@@ -4,9 +4,9 @@
 //! Contains nothing about SVG or HTML. Mistakes in a scene become diagnostics, never panics.
 
 pub mod answer;
-pub mod button;
 pub mod cast;
 pub mod channels;
+pub mod controls;
 pub mod dare;
 pub mod describe;
 pub mod endings;
@@ -26,7 +26,7 @@ pub mod random_runs;
 pub mod read;
 pub mod record;
 mod room;
-pub mod setting;
+pub mod schema;
 pub mod shown;
 pub mod still;
 mod story;
@@ -125,29 +125,26 @@ impl Scene {
     /// Adds the HTML of everything that its author says while it plays. `about` has what each
     /// protocol says to readers.
     pub fn typeset(&mut self, about: &BTreeMap<&str, String>, html: &mut ToHtml<'_>) {
-        let Some(Play { setting, story, .. }) = &mut self.play else {
+        let Some(play) = &mut self.play else {
             return;
         };
 
-        for beat in &mut story.beats {
+        for beat in &mut play.story.beats {
             let Some(say) = &beat.say else { continue };
             let text;
             (beat.html, text) = html(say);
             beat.text = text.unwrap_or(std::mem::take(&mut beat.text));
         }
 
-        for answer in &mut setting.answers {
+        for answer in &mut play.answers {
             answer.html = html(&answer.say).0;
         }
-        for button in &mut setting.buttons {
-            button.html = html(&button.say).0;
-        }
-        if let Some(never) = &mut setting.never {
-            never.html = html(&never.say).0;
+        for text in play.controls.texts_mut() {
+            text.html = html(&text.source).0;
         }
 
-        let about = about.get(setting.protocol.as_str());
-        setting.about = about.cloned().unwrap_or_default();
+        let about = about.get(play.protocol.as_str());
+        play.about = about.cloned().unwrap_or_default();
     }
 }
 

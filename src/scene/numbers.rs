@@ -11,23 +11,18 @@ use crate::diagnostic::suggest;
 use crate::scene::Scene;
 use crate::scene::cast::{ACTORS_OF_A_ROLE_MAX, Cast};
 use crate::scene::play::{Number, Play};
-use crate::scene::written::WrittenPlay;
+use crate::scene::schema::RawScene;
 use crate::table::keyed::Placed;
 
 /// The maximum number of combinations, because each one is searched.
 const COMBINATIONS_MAX: usize = 30;
 
-/// A value for each number that readers may change. Empty for the scene as it is written.
+/// A value for each number that readers may change.
 pub type Combination = Vec<(Placed<String>, u32)>;
 
 /// Reads the numbers that readers may change. Mistakes go to `reader`.
-pub(super) fn read(
-    written: &WrittenPlay,
-    play: &Play,
-    cast: &Cast,
-    reader: &Reader,
-) -> Vec<Number> {
-    let numbers: Vec<Number> = written
+pub(super) fn read(raw: &RawScene, play: &Play, cast: &Cast, reader: &Reader) -> Vec<Number> {
+    let numbers: Vec<Number> = raw
         .numbers
         .iter()
         .filter_map(|(name, values)| number(name, values, play, cast, reader))
@@ -132,8 +127,8 @@ pub(super) fn turned(
                 .map(|(_, value)| value.to_string())
                 .collect();
             // No line has such a label, because of the capital letter.
-            variant.setting.changed = Some(format!("N{}", values.join("-")));
-            variant.setting.faults = play.faults;
+            variant.changed = Some(format!("N{}", values.join("-")));
+            variant.faults = play.faults;
 
             let numbers: Vec<String> = play
                 .numbers
@@ -163,16 +158,19 @@ fn combinations(numbers: &[Number]) -> Vec<Combination> {
     all
 }
 
-/// Gives what a scene says about its cast and its protocol the numbers of a combination.
-pub(super) fn turn(combination: &Combination, cast: &mut Cast, written: &mut WrittenPlay) {
-    if !combination.is_empty() {
-        *written = written.untold();
-    }
-
+/// Returns the variant of a scene that has the numbers of a combination, and its cast.
+pub(super) fn apply_combination(
+    combination: &Combination,
+    raw: &RawScene,
+    cast: &Cast,
+) -> (RawScene, Cast) {
+    let (mut raw, mut cast) = (raw.to_variant(), cast.clone());
     for (name, value) in combination {
         match cast.role(&name.value) {
-            Some(at) => cast.roles[at].1 = u8::try_from(*value).expect("a role has few actors"),
-            None => written.limits.push((name.clone(), *value)),
+            Some(role) => cast.roles[role].1 = u8::try_from(*value).expect("a role has few actors"),
+            // Of two values for a limit, the later one counts.
+            None => raw.limits.push((name.clone(), *value)),
         }
     }
+    (raw, cast)
 }

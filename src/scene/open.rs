@@ -10,16 +10,14 @@ use crate::protocol::evaluate::Computed;
 use crate::protocol::program::{Program, RoleId};
 use crate::protocol::value::{ACTORS_MAX, ActorId};
 use crate::scene::answer;
-use crate::scene::button;
 use crate::scene::cast::{Actor, Cast, RoleNames};
 use crate::scene::channels;
+use crate::scene::controls::Controls;
 use crate::scene::numbers;
-use crate::scene::play::{Play, Protocols};
-use crate::scene::setting::{Never, Setting};
+use crate::scene::play::{Findings, Play, Protocols};
+use crate::scene::schema::{RawCast, RawScene};
 use crate::scene::switches;
-use crate::scene::written::{
-    WrittenPlay, budget, drive, faults, find, limits, reveal, timings, values,
-};
+use crate::scene::written::{budget, drive, faults, find, limits, timings};
 use crate::simulation::fault::{Fault, FaultSet};
 use crate::simulation::settle::Drive;
 use crate::simulation::timeline::{Act, Click, Stage, StoryTimes, Timeline};
@@ -43,34 +41,250 @@ pub(super) struct DeckContext<'a> {
     pub called: &'a RoleNames,
 }
 
-/// Reads what a scene plays. `None` after mistakes, which go to `reader`.
-pub(super) fn play(
-    written: &WrittenPlay,
-    cast: &Cast,
-    dead: &[Actor],
-    deck: DeckContext<'_>,
-    reader: &Reader,
-) -> Option<Play> {
-    let mut play = opened(written, cast, dead, deck, reader)?;
-
-    let open = |written: &_, reader: &_| opened(written, cast, dead, deck, reader);
-    (play.switches, play.setting.returnable) = switches::of(written, &play, open, reader);
-    play.setting.switched = put_in(&play);
-    play.numbers = numbers::read(written, &play, cast, reader);
-    Some(play)
+/// Resolves the keys of one scene against its protocol.
+#[derive(Clone, Copy)]
+pub(super) struct PlayResolver<'a> {
+    /// The keys of the scene.
+    pub raw: &'a RawScene,
+    /// The value of its key `protocol`.
+    pub protocol: &'a Placed<String>,
+    /// Its cast.
+    pub cast: &'a Cast,
+    /// The actors that are down from the start.
+    pub dead: &'a [Actor],
+    /// The deck that it belongs to.
+    pub deck: DeckContext<'a>,
+    /// The reader of `scenes.toml`, which collects the errors.
+    pub reader: &'a Reader,
 }
 
-/// Plays the story of a scene, or else its demo.
-fn follow(
-    play: &mut Play,
-    written: &WrittenPlay,
-    demo: &[(WrittenClick, Place)],
-    reader: &Reader,
-) -> Option<()> {
-    if written.story.is_empty() {
-        play.follow_demo(demo, reader)
-    } else {
-        play.follow_story(&written.story, reader)
+impl PlayResolver<'_> {
+    /// Builds the play with a variant for each switch. Returns `None` after errors.
+    pub fn build_play(self) -> Option<Play> {
+        let mut play = self.build_without_variants()?;
+
+        let build_variant = |raw: &RawScene, reader: &Reader| {
+            PlayResolver {
+                raw,
+                reader,
+                ..self
+            }
+            .build_without_variants()
+        };
+        (play.switches, play.returnable) =
+            switches::of(self.raw, &play, build_variant, self.reader);
+        play.switched = put_in(&play);
+        play.numbers = numbers::read(self.raw, &play, self.cast, self.reader);
+        Some(play)
+    }
+
+    fn build_without_variants(self) -> Option<Play> {
+        let PlayResolver { raw, reader, .. } = self;
+        let (whole, program) = self.resolve_program()?;
+        let cluster = self.resolve_cluster(&program)?;
+        let drive = drive(raw, &program, reader);
+        let [whole, program] = [whole, program].map(|program| at_once(program, drive));
+        let faults = faults(raw, &program, reader);
+        let find = find(raw, &self.protocol.value, &program, reader);
+        let budget = budget(raw, reader);
+        let timings = timings(raw, reader);
+
+        let rules = Rules {
+            program: &program,
+            cluster: &cluster,
+        };
+        let dead = self.dead_actor_ids(rules);
+        let Opening { start, demo, run } = self.run_start(&dead, rules, drive, &timings[0])?;
+        report_isolated(faults, &run.world, &start, &raw.start, reader);
+
+        let mut play = Play {
+            protocol: self.protocol.value.clone(),
+            place: self.protocol.place.clone(),
+            about: String::new(),
+            words: self.deck.words.clone(),
+            whole,
+            without: named(&raw.without),
+            with: named(&raw.with),
+            changed: None,
+            returnable: Vec::new(),
+            switched: program.clone(),
+            drive,
+            faults,
+            dead,
+            start,
+            opening: run.world.clone(),
+            timings,
+            find,
+            told: Vec::new(),
+            budget,
+            endings: raw.endings.as_ref().map(|word| word.value.clone()),
+            answers: answer::read(&raw.guess, &program, reader)?,
+            controls: Controls::resolve(raw, rules, &run, reader),
+            cluster,
+            program,
+            story: untold(run),
+            findings: Findings::default(),
+            switches: Vec::new(),
+            numbers: Vec::new(),
+            turned: Vec::new(),
+        };
+
+        if raw.story.is_empty() {
+            play.follow_demo(&demo, reader)?;
+        } else {
+            play.follow_story(&raw.story, reader)?;
+        }
+        Some(play)
+    }
+
+    /// Returns the protocol with all its lines, and without those that the scene leaves out.
+    fn resolve_program(self) -> Option<(Arc<Program>, Arc<Program>)> {
+        let PlayResolver {
+            raw, deck, reader, ..
+        } = self;
+        let name = self.protocol;
+
+        let Some(program) = deck.protocols.get(&name.value) else {
+            let message = format!("there is no protocol `{}`", name.value);
+            let remedy = suggest::remedy(&name.value, deck.protocols.keys().map(String::as_str));
+            let text = format!("{remedy} (protocols are in protocols/NAME.protocol)");
+            return reader
+                .mistake(&name.place, message, Help { text, ..remedy })
+                .none();
+        };
+
+        let mut program = program.clone()?;
+
+        // The sentences of a protocol are in the language of its deck, and use its names.
+        let and = deck.words.of("and");
+
+        if program.and != and || !deck.called.is_empty() {
+            let program = Arc::make_mut(&mut program);
+            program.and = and.to_string();
+            for role in &mut program.roles {
+                role.called = deck.called.get(&role.name).cloned();
+            }
+        }
+
+        // `registers = {}` hides the registers of the protocol.
+        if raw.registers.as_ref().is_some_and(Vec::is_empty) {
+            for role in &mut Arc::make_mut(&mut program).roles {
+                for register in &mut role.registers {
+                    register.shown = None;
+                }
+            }
+        }
+
+        let labels = switches::lacking(&program, &name.value, raw, reader);
+        let lacking = if labels.is_empty() {
+            program.clone()
+        } else {
+            Arc::new(ablation::without(&program, &labels))
+        };
+        Some((program, lacking))
+    }
+
+    /// Returns the cast in the order of the program. It is an error if the protocol lacks one of its roles, or
+    /// if the cast lacks a role that receives messages.
+    fn resolve_cluster(self, program: &Program) -> Option<Cluster> {
+        let PlayResolver {
+            raw, cast, reader, ..
+        } = self;
+        let place = &self.protocol.place;
+        let mut fits = true;
+
+        // An inherited cast has no spans here, but `after` with a protocol is an error anyway.
+        let raw_roles = match &raw.cast {
+            RawCast::Roles(_, roles) => &roles[..],
+            _ => &[],
+        };
+        for ((role, _), (Placed { place, .. }, _)) in cast.roles.iter().zip(raw_roles) {
+            if program.role(role).is_none() {
+                let message = format!("`{}` has no role `{role}`", self.protocol.value);
+                let all = program.roles.iter().map(|role| role.name.as_str());
+                reader.mistake(place, message, suggest::remedy(role, all));
+                fits = false;
+            }
+        }
+
+        // If a role has a name that the protocol does not know, it may be the one that is missing.
+        let has_strangers = !fits;
+        for (from, to) in channels::of(program).any {
+            let played = |role: RoleId| cast.role(&program.roles[role].name);
+
+            if let (Some(at), None, false) = (played(from), played(to), has_strangers) {
+                let place = raw_roles.get(at).map_or(place, |(role, _)| &role.place);
+                let (from, to) = (&program.roles[from].name, &program.roles[to].name);
+                let message = format!(
+                    "{} sends messages to {}, but the cast has none",
+                    with_article(from),
+                    with_article(to)
+                );
+                reader.mistake(place, message, format!("add it to the cast: `{to} = 1`"));
+                fits = false;
+            }
+        }
+
+        let counts: Vec<u8> = program
+            .roles
+            .iter()
+            .map(|role| cast.role(&role.name).map_or(0, |at| cast.roles[at].1))
+            .collect();
+        let actors: usize = counts.iter().map(|count| usize::from(*count)).sum();
+
+        if actors > ACTORS_MAX {
+            let message = format!("a cast with a protocol has up to {ACTORS_MAX} actors");
+            reader.mistake(place, message, "use a smaller cast");
+            fits = false;
+        }
+
+        let limits = limits(raw, program, reader);
+        fits.then(|| Cluster::new(&counts, limits))
+    }
+
+    fn dead_actor_ids(self, rules: Rules<'_>) -> Vec<ActorId> {
+        let dead = self.dead.iter();
+        dead.filter_map(|actor| id(rules, self.cast, *actor))
+            .collect()
+    }
+
+    /// Runs the clicks of `start`, which happen before the slide opens, and parses those of `demo`.
+    fn run_start(
+        self,
+        dead: &[ActorId],
+        rules: Rules<'_>,
+        drive: Drive,
+        timing: &Timing,
+    ) -> Option<Opening> {
+        let PlayResolver { raw, reader, .. } = self;
+        let place = &self.protocol.place;
+        let opening = opening(rules, dead)
+            .map_err(|fault| reader.report(mistakes::fault(rules.program, &fault, place)))
+            .ok()?;
+
+        // Both are read before one of them fails, so that all mistakes are reported.
+        let start = read(&raw.start, rules, reader);
+        let demo = read(&raw.demo, rules, reader);
+        let (start, demo) = (start?, demo?);
+
+        if let Some((_, place)) = demo.iter().find(|(click, _)| click.at.is_some()) {
+            let message = "this demo has times";
+            let help = "write a `story` instead, which needs no times; `synod tell SCENE` prints one \
+                    to start from";
+            reader.warning(place, message, help);
+        }
+
+        let stage = Stage {
+            rules,
+            drive,
+            opening: &opening,
+            timing,
+            has_waits: false,
+            told: None,
+            is_varied: false,
+        };
+        let (start, run) = perform(stage, &start, place, reader).ok()?;
+        Some(Opening { start, demo, run })
     }
 }
 
@@ -83,74 +297,6 @@ fn untold(run: Timeline) -> Story {
         verdict: None,
         endless: None,
     }
-}
-
-/// A scene without the lines that readers may switch.
-fn opened(
-    written: &WrittenPlay,
-    cast: &Cast,
-    dead: &[Actor],
-    deck: DeckContext<'_>,
-    reader: &Reader,
-) -> Option<Play> {
-    let (whole, program) = program(written, deck, reader)?;
-    let cluster = cluster(written, &program, cast, reader)?;
-    let drive = drive(written, &program, reader);
-
-    // If readers deliver messages, these are handled as they arrive.
-    let [whole, program] = [whole, program].map(|one| at_once(one, drive));
-    let faults = faults(written, &program, reader);
-    let find = find(written, &program, reader);
-    let budget = budget(written, reader);
-    let timings = timings(written, reader);
-
-    let rules = Rules {
-        program: &program,
-        cluster: &cluster,
-    };
-    let dead: Vec<ActorId> = dead
-        .iter()
-        .filter_map(|actor| id(rules, cast, *actor))
-        .collect();
-    let Opening { start, demo, run } = begin(written, &dead, rules, drive, &timings[0], reader)?;
-    report_isolated(faults, &run.world, &start, &written.start, reader);
-
-    let answers = answer::read(&written.answers, &program, reader)?;
-    let reveal = reveal(written, rules, reader);
-
-    let setting = Setting {
-        protocol: written.protocol.value.clone(),
-        place: written.protocol.place.clone(),
-        about: String::new(),
-        words: deck.words.clone(),
-        whole,
-        without: named(&written.without),
-        with: named(&written.with),
-        changed: None,
-        returnable: Vec::new(),
-        switched: program.clone(),
-        drive,
-        faults,
-        dead,
-        start,
-        opening: run.world.clone(),
-        timings,
-        find,
-        told: Vec::new(),
-        budget,
-        endings: written.endings.as_ref().map(|word| word.value.clone()),
-        answers,
-        buttons: button::read(&written.buttons, rules, &run, reader),
-        values: values(&written.values, &program, reader),
-        never: written.never.clone().map(Never::unread),
-        reveal,
-        cluster,
-        program,
-    };
-
-    let mut play = Play::new(setting, untold(run));
-    follow(&mut play, written, &demo, reader)?;
-    Some(play)
 }
 
 fn named(labels: &[Placed<String>]) -> Vec<String> {
@@ -171,45 +317,6 @@ struct Opening {
     start: Vec<Click>,
     demo: Vec<(WrittenClick, Place)>,
     run: Timeline,
-}
-
-/// Plays everything that happens before a slide opens.
-fn begin(
-    written: &WrittenPlay,
-    dead: &[ActorId],
-    rules: Rules<'_>,
-    drive: Drive,
-    timing: &Timing,
-    reader: &Reader,
-) -> Option<Opening> {
-    let place = &written.protocol.place;
-    let opening = opening(rules, dead)
-        .map_err(|fault| reader.report(mistakes::fault(rules.program, &fault, place)))
-        .ok()?;
-
-    // Both are read before one of them fails, so that all mistakes are reported.
-    let start = read(&written.start, rules, reader);
-    let demo = read(&written.demo, rules, reader);
-    let (start, demo) = (start?, demo?);
-
-    if let Some((_, place)) = demo.iter().find(|(click, _)| click.at.is_some()) {
-        let message = "this demo has times";
-        let help = "write a `story` instead, which needs no times; `synod tell SCENE` prints one \
-                    to start from";
-        reader.warning(place, message, help);
-    }
-
-    let stage = Stage {
-        rules,
-        drive,
-        opening: &opening,
-        timing,
-        has_waits: false,
-        told: None,
-        is_varied: false,
-    };
-    let (start, run) = perform(stage, &start, place, reader).ok()?;
-    Some(Opening { start, demo, run })
 }
 
 /// The protocol of a scene with all lines that readers may put in.
@@ -244,108 +351,6 @@ fn read(
 
     let places = clicks.iter().map(|click| click.place.clone());
     Some(all?.into_iter().zip(places).collect())
-}
-
-/// The protocol as written, and without the lines that the scene leaves out.
-fn program(
-    written: &WrittenPlay,
-    deck: DeckContext<'_>,
-    reader: &Reader,
-) -> Option<(Arc<Program>, Arc<Program>)> {
-    let name = &written.protocol;
-
-    let Some(program) = deck.protocols.get(&name.value) else {
-        let message = format!("there is no protocol `{}`", name.value);
-        let remedy = suggest::remedy(&name.value, deck.protocols.keys().map(String::as_str));
-        let text = format!("{remedy} (protocols are in protocols/NAME.protocol)");
-        return reader
-            .mistake(&name.place, message, Help { text, ..remedy })
-            .none();
-    };
-
-    let mut program = program.clone()?;
-
-    // The sentences of a protocol are in the language of its deck, and use its names.
-    let and = deck.words.of("and");
-
-    if program.and != and || !deck.called.is_empty() {
-        let program = Arc::make_mut(&mut program);
-        program.and = and.to_string();
-        for role in &mut program.roles {
-            role.called = deck.called.get(&role.name).cloned();
-        }
-    }
-
-    if !written.shows_registers {
-        for role in &mut Arc::make_mut(&mut program).roles {
-            for register in &mut role.registers {
-                register.shown = None;
-            }
-        }
-    }
-
-    let labels = switches::lacking(&program, written, reader);
-    let lacking = if labels.is_empty() {
-        program.clone()
-    } else {
-        Arc::new(ablation::without(&program, &labels))
-    };
-    Some((program, lacking))
-}
-
-/// The cast in the order of the program. It is a mistake if the protocol does not have a role, or
-/// if a role that receives messages is missing from the cast.
-fn cluster(
-    written: &WrittenPlay,
-    program: &Program,
-    cast: &Cast,
-    reader: &Reader,
-) -> Option<Cluster> {
-    let place = &written.protocol.place;
-    let mut fits = true;
-
-    for ((role, _), place) in cast.roles.iter().zip(&written.roles) {
-        if program.role(role).is_none() {
-            let message = format!("`{}` has no role `{role}`", written.protocol.value);
-            let all = program.roles.iter().map(|role| role.name.as_str());
-            reader.mistake(place, message, suggest::remedy(role, all));
-            fits = false;
-        }
-    }
-
-    // If a role has a name that the protocol does not know, it may be the one that is missing.
-    let has_strangers = !fits;
-    for (from, to) in channels::of(program).any {
-        let played = |role: RoleId| cast.role(&program.roles[role].name);
-
-        if let (Some(at), None, false) = (played(from), played(to), has_strangers) {
-            let place = &written.roles[at];
-            let (from, to) = (&program.roles[from].name, &program.roles[to].name);
-            let message = format!(
-                "{} sends messages to {}, but the cast has none",
-                with_article(from),
-                with_article(to)
-            );
-            reader.mistake(place, message, format!("add it to the cast: `{to} = 1`"));
-            fits = false;
-        }
-    }
-
-    let counts: Vec<u8> = program
-        .roles
-        .iter()
-        .map(|role| cast.role(&role.name).map_or(0, |at| cast.roles[at].1))
-        .collect();
-    let actors: usize = counts.iter().map(|count| usize::from(*count)).sum();
-
-    if actors > ACTORS_MAX {
-        let message = format!("a cast with a protocol has up to {ACTORS_MAX} actors");
-        reader.mistake(place, message, "use a smaller cast");
-        fits = false;
-    }
-
-    let limits = limits(written, program, reader);
-    fits.then(|| Cluster::new(&counts, limits))
 }
 
 fn opening(rules: Rules<'_>, dead: &[ActorId]) -> Computed<World> {

@@ -10,7 +10,6 @@ use crate::scene::cast::{Actor, Cast};
 use crate::scene::play::Play;
 use crate::scene::random_runs::{FAULTS, RUNS, look_around};
 use crate::scene::room::Room;
-use crate::scene::setting::Setting;
 use crate::scene::shown::{cut, message, registers, values};
 use crate::scene::{Scene, ValueForm, channels};
 use crate::simulation::settle::Drive;
@@ -136,14 +135,14 @@ const KNOWN_MAX: usize = 1_000;
 /// The room for everything that readers may come to see, on this slide or on those before and after
 /// it. If several slides show one run step by step, each from where the previous one ended, they
 /// make room for the same values, so that no actor moves between them.
-fn explored(setting: &Setting, cast: &Cast) -> Arc<Room> {
+fn explored(play: &Play, cast: &Cast) -> Arc<Room> {
     let explored = Explored {
-        cluster: setting.cluster.clone(),
-        drive: setting.drive,
-        faults: FAULTS.map(|fault| setting.faults.has(fault)),
-        timings: setting.timings.clone(),
+        cluster: play.cluster.clone(),
+        drive: play.drive,
+        faults: FAULTS.map(|fault| play.faults.has(fault)),
+        timings: play.timings.clone(),
         cast: cast.clone(),
-        program: setting.program.clone(),
+        program: play.program.clone(),
     };
 
     let known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
@@ -152,7 +151,7 @@ fn explored(setting: &Setting, cast: &Cast) -> Arc<Room> {
     }
     drop(known);
 
-    let room = Arc::new(explore(setting, cast));
+    let room = Arc::new(explore(play, cast));
     let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
     if known.len() == KNOWN_MAX {
         known.pop_front();
@@ -162,19 +161,19 @@ fn explored(setting: &Setting, cast: &Cast) -> Arc<Room> {
 }
 
 /// Has room for everything that is seen in random runs.
-fn explore(setting: &Setting, cast: &Cast) -> Room {
+fn explore(play: &Play, cast: &Cast) -> Room {
     let mut room = Room::default();
-    let mut reader = Observer::new(setting, cast);
+    let mut reader = Observer::new(play, cast);
     for run in 0..RUNS {
         reader.next = EnvelopeId(0);
-        look_around(setting, run, |world| reader.look(world, &mut room));
+        look_around(play, run, |world| reader.look(world, &mut room));
     }
     room
 }
 
 /// Watches runs from their opening on.
 struct Observer<'a> {
-    setting: &'a Setting,
+    play: &'a Play,
     /// Who each actor is in the picture, and everything that it has been seen to hold. Most of that
     /// comes again and again.
     actors: Vec<(Option<Actor>, FxHashSet<Registers>)>,
@@ -184,11 +183,11 @@ struct Observer<'a> {
 
 impl<'a> Observer<'a> {
     /// An observer who has seen nothing yet.
-    fn new(setting: &'a Setting, cast: &Cast) -> Observer<'a> {
-        let actors = setting.cluster.actors();
-        let actors = actors.map(|id| (setting.actor(cast, id), FxHashSet::default()));
+    fn new(play: &'a Play, cast: &Cast) -> Observer<'a> {
+        let actors = play.cluster.actors();
+        let actors = actors.map(|id| (play.actor(cast, id), FxHashSet::default()));
         Observer {
-            setting,
+            play,
             actors: actors.collect(),
             next: EnvelopeId(0),
         }
@@ -196,22 +195,22 @@ impl<'a> Observer<'a> {
 
     /// Makes room for what is new since the last look.
     fn look(&mut self, world: &World, room: &mut Room) {
-        let setting = self.setting;
-        for (id, (actor, held)) in setting.cluster.actors().zip(&mut self.actors) {
+        let play = self.play;
+        for (id, (actor, held)) in play.cluster.actors().zip(&mut self.actors) {
             let holds = &world.actors[id].registers;
             let Some(actor) = actor.filter(|_| !held.contains(holds)) else {
                 continue;
             };
 
             held.insert(holds.clone());
-            let forms: Vec<ValueForm> = values(setting, world, id).map(|(.., form)| form).collect();
+            let forms: Vec<ValueForm> = values(play, world, id).map(|(.., form)| form).collect();
             room.hold(actor, &forms);
         }
 
         for envelope in world.flying.iter().filter(|it| it.id >= self.next) {
             let [from, to] = [envelope.from, envelope.to].map(|id| self.actors[id].0);
             if let (Some(from), Some(to)) = (from, to) {
-                let words = message(&setting.program, &setting.cluster, envelope);
+                let words = message(&play.program, &play.cluster, envelope);
                 room.carry(from, to, &words);
             }
         }

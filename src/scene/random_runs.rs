@@ -3,7 +3,7 @@
 
 use crate::protocol::evaluate::Computed;
 use crate::protocol::value::ActorId;
-use crate::scene::setting::Setting;
+use crate::scene::play::Play;
 use crate::simulation::chance::Stream;
 use crate::simulation::fault::Fault;
 use crate::simulation::timeline::{Act, Stage, Timeline, Until};
@@ -20,16 +20,16 @@ const CLICKS: usize = 60;
 const PAUSE_MS: u32 = 300;
 
 /// Plays a random run, and calls `see` with the world before each click, if it has changed.
-pub fn look_around(setting: &Setting, run: u32, mut see: impl FnMut(&World)) {
-    let Ok(mut first) = World::first(setting.rules()) else {
+pub fn look_around(play: &Play, run: u32, mut see: impl FnMut(&World)) {
+    let Ok(mut first) = World::first(play.rules()) else {
         return;
     };
     first.is_silent = true;
 
-    let timing = usize::try_from(run).unwrap_or(0) % setting.timings.len();
+    let timing = usize::try_from(run).unwrap_or(0) % play.timings.len();
     let stage = Stage {
         opening: &first,
-        ..setting.stage(timing)
+        ..play.stage(timing)
     };
 
     // A run that cannot continue has been seen as far as it went.
@@ -38,7 +38,7 @@ pub fn look_around(setting: &Setting, run: u32, mut see: impl FnMut(&World)) {
     };
 
     let mut reader = RandomReader {
-        setting,
+        play,
         stage,
         chance: Stream::new([run, 1, 2, 3]),
         offers: BTreeMap::new(),
@@ -59,7 +59,7 @@ pub fn look_around(setting: &Setting, run: u32, mut see: impl FnMut(&World)) {
 
 /// Somebody who clicks at random.
 struct RandomReader<'a> {
-    setting: &'a Setting,
+    play: &'a Play,
     stage: Stage<'a>,
     chance: Stream,
     /// What actors have offered since the last event. Many runs are over long before the last
@@ -80,9 +80,9 @@ impl RandomReader<'_> {
     /// Usually an actor acts or, where readers deliver messages, one of these arrives; now and then
     /// an actor crashes or restarts. `None` if the actor can do nothing.
     fn click(&mut self, timeline: &Timeline) -> Computed<Option<Act>> {
-        let Setting {
+        let Play {
             cluster, faults, ..
-        } = self.setting;
+        } = self.play;
         let nth = self.chance.below(cluster.size().into());
         let actor = ActorId(u8::try_from(nth).expect("a cast has a limit"));
         let is_alive = timeline.world.actors[actor].alive;

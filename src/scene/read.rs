@@ -4,19 +4,17 @@ use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Place, Source, suggest};
 use crate::protocol::show;
-use crate::scene::answer;
-use crate::scene::button;
 use crate::scene::cast::{ACTORS_OF_A_ROLE_MAX, Actor, Cast, ROLES_MAX, RoleNames};
 use crate::scene::flight::{Fate, Flight};
 use crate::scene::history::History;
 use crate::scene::numbers::{self, Combination};
-use crate::scene::open::{self, DeckContext};
+use crate::scene::open::{DeckContext, PlayResolver};
 use crate::scene::play::Protocols;
+use crate::scene::schema::{CAST_HELP, ProtocolUse, RawCast, RawCluster, RawScene, SceneKey};
 use crate::scene::still::{self, Still};
-use crate::scene::written::{Switches, WrittenPlay, warn_of_ignored};
+use crate::scene::written::warn_of_ignored;
 use crate::scene::{ClusterBox, Scene, ShownRegister, ValueForm, channels, opening};
-use crate::story::WrittenBeat;
-use crate::table::keyed::{self, Keys, Placed};
+use crate::table::keyed::{self, Keys, NamedStrings, Placed};
 use crate::words::Words;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -50,119 +48,136 @@ fn tables(mut keys: Keys<'_>, deck: DeckContext<'_>) -> Vec<Scene> {
 
     let mut scenes = Vec::new();
     for (name, keys) in tables.unwrap_or_default() {
-        let read = |combination: &_, reader: &_| {
-            scene(&name, keys.again(reader), combination, deck, &scenes)
-        };
-        let mut next = read(&Vec::new(), keys.reader);
-
-        if let Some(scene) = &mut next {
-            let turned = numbers::turned(scene, read, keys.reader);
-            if let Some(play) = &mut scene.play {
-                play.turned = turned;
-            }
-            scene.make_room();
-        }
-        scenes.extend(next);
+        let scene = parse_scene(&name, keys, deck, &scenes);
+        scenes.extend(scene);
     }
 
     still::make_room(&mut scenes);
     scenes
 }
 
-/// Reads a scene, with the numbers of a combination.
-fn scene(
+/// Parses one scene, with a variant for each combination of its numbers. It may continue one of the
+/// `earlier_scenes`. Returns `None` after errors that leave nothing to draw.
+fn parse_scene(
     name: &Placed<String>,
-    mut keys: Keys<'_>,
-    combination: &Combination,
+    keys: Keys<'_>,
     deck: DeckContext<'_>,
-    before: &[Scene],
+    earlier_scenes: &[Scene],
 ) -> Option<Scene> {
     let reader = keys.reader;
-    let slides = keys.integers("slides");
-    let after = keys.string("after");
-    let earlier = after.as_ref();
-    let earlier = earlier.and_then(|after| self::earlier(reader, after, before));
-
-    // Unknown keys are reported at the end, so every key is asked for, whatever is wrong before it.
-    let cast = whole_cast(&mut keys, name, earlier.map(|at| &before[at]), deck);
-    let lists_dead = keys.has("dead");
-    let dead = keys.strings("dead");
-    let lit = keys.strings("lit");
-    let registers = keys.table("registers").map(Keys::all_lists_or_tables);
-    let still = written_still(&mut keys, after.as_ref());
-    let says = keys.table("says").map(Keys::all_strings);
-
-    let cluster = keys.table("cluster");
-    let channels = keys.strings("channels");
-    let description = keys.string("description");
-    let picture = keys.string("picture");
-    let mut written = written(&mut keys);
-    keys.finish();
-
-    let (mut cast, roles) = cast?;
-    if let Some(written) = &mut written {
-        numbers::turn(combination, &mut cast, written);
-        written.shows_registers = registers.as_ref().is_none_or(|all| !all.is_empty());
-        written.roles = roles;
+    let (filled_keys, has_protocol_key) = (keys.unread(), keys.has(SceneKey::Protocol.name()));
+    let raw = RawScene::parse(keys);
+    if has_protocol_key {
+        check_keys_that_forbid_protocol(&raw, &filled_keys, reader);
+    }
+    if raw.protocol.is_none() {
+        check_keys_that_need_protocol(&filled_keys, reader);
     }
 
+    let after = raw.after.as_ref();
+    let previous = after.and_then(|after| earlier(reader, after, earlier_scenes));
+    let cast = whole_cast(
+        &raw.cast,
+        name,
+        previous.map(|index| &earlier_scenes[index]),
+        deck,
+        reader,
+    )?;
+
+    let build = |raw: &RawScene, cast: Cast, reader: &Reader| {
+        let mut scene = build_picture(name, raw, cast, deck, reader);
+        if let Some(index) = previous {
+            go_on(
+                reader,
+                &mut scene,
+                &earlier_scenes[index],
+                index,
+                raw.dead.is_some(),
+            );
+        }
+        add_play(&mut scene, raw, deck, reader)?;
+        Some(scene)
+    };
+    let mut scene = build(&raw, cast, reader)?;
+
+    let build_variant = |combination: &Combination, reader: &Reader| {
+        let (raw, cast) = numbers::apply_combination(combination, &raw, &scene.cast);
+        build(&raw, cast, reader)
+    };
+    let variants = numbers::turned(&scene, build_variant, reader);
+    if let Some(play) = &mut scene.play {
+        play.turned = variants;
+    }
+    scene.make_room();
+    Some(scene)
+}
+
+/// Builds a scene from the keys that need no protocol.
+fn build_picture(
+    name: &Placed<String>,
+    raw: &RawScene,
+    cast: Cast,
+    deck: DeckContext<'_>,
+    reader: &Reader,
+) -> Scene {
     let names = Names {
         reader,
         cast: &cast,
     };
-    let mut scene = Scene {
+    let registers = raw.registers.as_deref().unwrap_or_default();
+    Scene {
         name: name.value.clone(),
         place: name.place.clone(),
-        slides,
-        cluster: cluster.map(|keys| names.cluster(keys)),
-        dead: names.actors(&dead),
+        slides: raw.slides.clone(),
+        cluster: raw.cluster.as_ref().map(|cluster| names.cluster(cluster)),
+        dead: names.actors(raw.dead.as_deref().unwrap_or_default()),
         isolated: BTreeSet::new(),
         cut: BTreeSet::new(),
-        lit: names.actors(&lit),
-        registers: names.by_actor(registers.unwrap_or_default(), |written| {
-            registers_of(reader, written)
-        }),
-        says: names.by_actor(says.unwrap_or_default(), |written| words(reader, written)),
-        connections: names.all_connections(&channels),
-        are_connections_chosen: !channels.is_empty(),
-        description: description.map(|description| description.value),
+        lit: names.actors(&raw.lit),
+        registers: names.by_actor(registers, |registers| registers_of(reader, registers)),
+        says: names.by_actor(&raw.says, |text| words(reader, text)),
+        connections: names.all_connections(&raw.channels),
+        are_connections_chosen: !raw.channels.is_empty(),
+        description: raw.description.as_ref().map(|text| text.value.clone()),
         widest_messages: BTreeMap::new(),
         soliloquists: BTreeSet::new(),
         history: None,
-        still: names.still(still),
+        still: names.still(raw),
         play: None,
         words: deck.words.clone(),
         cast,
-    };
-
-    if let Some(at) = earlier {
-        go_on(reader, &mut scene, &before[at], at, lists_dead);
     }
-    play(&mut scene, reader, picture, written.as_ref(), deck)?;
-    Some(scene)
 }
 
-/// Adds what a scene plays, and the `picture` that it asks for. `None` if there is a mistake.
-fn play(
+/// Adds the play and the kind of `picture` to a scene. Returns `None` if it cannot be played.
+fn add_play(
     scene: &mut Scene,
-    reader: &Reader,
-    picture: Option<Placed<String>>,
-    written: Option<&WrittenPlay>,
+    raw: &RawScene,
     deck: DeckContext<'_>,
+    reader: &Reader,
 ) -> Option<()> {
-    let has_lines = picture.is_some_and(|it| lines(reader, &it, scene, written));
-    let Some(written) = written else {
+    let picture = raw.picture.as_ref();
+    let has_lines = picture.is_some_and(|picture| lines(reader, picture, scene, raw));
+    let Some(protocol) = &raw.protocol else {
         return Some(());
     };
 
     let dead: Vec<Actor> = scene.dead.iter().copied().collect();
-    let play = open::play(written, &scene.cast, &dead, deck, reader)?;
-    warn_of_ignored(written, &play.program, reader);
-    opening::open(scene, play, &written.protocol.place, reader);
+    let resolver = PlayResolver {
+        raw,
+        protocol,
+        cast: &scene.cast,
+        dead: &dead,
+        deck,
+        reader,
+    };
+    let play = resolver.build_play()?;
+    warn_of_ignored(raw, &play.program, reader);
+    opening::open(scene, play, &protocol.place, reader);
 
     if let Some(play) = scene.play.as_ref().filter(|_| has_lines) {
         scene.history = Some(History::of(&scene.cast, play));
-        // The values stand at the events.
+        // A sequence diagram shows values at its events, so the actors have no cards.
         scene.registers.clear();
     }
     Some(())
@@ -170,12 +185,7 @@ fn play(
 
 /// Whether the picture of a scene has a line for each actor. Reports other pictures, and scenes
 /// that have no run to draw.
-fn lines(
-    reader: &Reader,
-    picture: &Placed<String>,
-    scene: &Scene,
-    written: Option<&WrittenPlay>,
-) -> bool {
+fn lines(reader: &Reader, picture: &Placed<String>, scene: &Scene, raw: &RawScene) -> bool {
     if picture.value != "lines" {
         let help = "write \"lines\" for a line for each actor, along which time runs, or remove it";
         let help = Help {
@@ -187,8 +197,8 @@ fn lines(
         return false;
     }
 
-    let drive = written.and_then(|written| written.drive.as_ref());
-    let (message, help) = if written.is_none() {
+    let drive = raw.drive.as_ref();
+    let (message, help) = if raw.protocol.is_none() {
         (
             "this scene has no protocol, so its lines would have no events",
             "add one: `protocol = \"clock\"`",
@@ -242,165 +252,82 @@ fn go_on(reader: &Reader, scene: &mut Scene, earlier: &Scene, at: usize, lists_d
     }
 }
 
-/// What only a picture that stands still can have.
-struct WrittenStill {
-    names: Vec<(Placed<String>, Placed<String>)>,
-    messages: Vec<Placed<String>>,
-}
-
-/// Reads the names of actors and the messages on their way. Reports them, and that the scene
-/// continues another one, if it has a protocol.
-fn written_still(keys: &mut Keys<'_>, after: Option<&Placed<String>>) -> WrittenStill {
-    let names = keys
-        .table("names")
-        .map(Keys::all_strings)
-        .unwrap_or_default();
-    let messages = keys.strings("messages");
-
-    let mut all = after
-        .into_iter()
-        .chain(names.iter().map(|(_, name)| name))
-        .chain(&messages);
-    if let Some(one) = all.next().filter(|_| keys.has("protocol")) {
-        let message = "this is only for pictures that stand still, and this scene has a protocol";
-        let help = "remove it, or remove `protocol`";
-        keys.reader.mistake(&one.place, message, help);
-    }
-    WrittenStill { names, messages }
-}
-
-/// What the scene says about its protocol. `None` if it names no protocol.
-fn written(keys: &mut Keys<'_>) -> Option<WrittenPlay> {
-    let protocol = keys.string("protocol");
-    let has_protocol = protocol.is_some();
-    let unread = keys.unread();
-
-    // Without a protocol, the other keys are read, too, so that they can be reported.
-    let written = WrittenPlay {
-        protocol: protocol.unwrap_or_else(|| Placed {
-            value: String::new(),
-            place: keys.place().clone(),
-        }),
-        shows_registers: true,
-        roles: Vec::new(),
-        drive: keys.string("drive"),
-        waits: keys.strings("waits"),
-        dare: keys.string("dare"),
-        never: keys.string("never"),
-        faults: keys.strings("faults"),
-        seeds: keys.integers("seeds"),
-        start: keys.strings("start"),
-        demo: keys.strings("demo"),
-        story: keys.tables("story").into_iter().filter_map(beat).collect(),
-        find: keys.string("find"),
-        endings: keys.string("endings"),
-        answers: keys
-            .tables("guess")
-            .into_iter()
-            .filter_map(answer::written)
-            .collect(),
-        buttons: keys
-            .tables("buttons")
-            .into_iter()
-            .filter_map(button::written)
-            .collect(),
-        values: keys.strings("values"),
-        reveal: keys.string("reveal"),
-        without: keys.strings("without"),
-        with: keys.strings("with"),
-        switches: match keys.true_or_strings("switches") {
-            (Some(place), _) => Switches::All(place),
-            (None, labels) => Switches::Of(labels),
-        },
-        limits: keys
-            .table("limits")
-            .map(Keys::all_integers)
-            .unwrap_or_default(),
-        numbers: keys
-            .table("numbers")
-            .map(Keys::all_lists_of_integers)
-            .unwrap_or_default(),
-        budget: keys
-            .table("budget")
-            .map(Keys::all_integers)
-            .unwrap_or_default(),
+/// Reports the first key that is only for still pictures, in a scene that has a protocol.
+fn check_keys_that_forbid_protocol(
+    raw: &RawScene,
+    filled_keys: &[Placed<String>],
+    reader: &Reader,
+) {
+    // The error points at the first string of the value, if there is one to point at.
+    let error_span = |key: &SceneKey| match key {
+        SceneKey::After => raw.after.as_ref(),
+        SceneKey::Names => raw.names.first().map(|(_, name)| name),
+        SceneKey::Messages => raw.messages.first(),
+        _ => filled_keys.iter().find(|filled| filled.value == key.name()),
     };
-    if !has_protocol {
-        report_without_protocol(keys, unread);
+
+    let keys = SceneKey::ALL.iter();
+    let mut forbidden = keys.filter(|key| key.spec().protocol == ProtocolUse::Forbidden);
+    if let Some(text) = forbidden.find_map(error_span) {
+        let message = "this is only for pictures that stand still, and this scene has a protocol";
+        reader.mistake(&text.place, message, "remove it, or remove `protocol`");
     }
-    has_protocol.then_some(written)
 }
 
-/// Without a protocol, earlier versions ignored these keys, so such decks must still build.
-const TOLERATED: [&str; 4] = ["dare", "guess", "never", "waits"];
-
-/// Reports the keys that need a protocol: those of `before` that have been read since.
-fn report_without_protocol(keys: &Keys<'_>, mut before: Vec<Placed<String>>) {
-    before.retain(|key| !keys.has(&key.value));
-    let is_tolerated = |key: &&Placed<String>| TOLERATED.contains(&key.value.as_str());
+/// Reports the keys that need a protocol, in a scene that has none.
+fn check_keys_that_need_protocol(filled_keys: &[Placed<String>], reader: &Reader) {
+    let keys_with = |protocol: ProtocolUse| {
+        filled_keys.iter().filter(move |filled| {
+            SceneKey::from_name(&filled.value).is_some_and(|key| key.spec().protocol == protocol)
+        })
+    };
     let help = "add one: `protocol = \"paxos\"`";
 
-    if let Some(key) = before.iter().find(|key| !is_tolerated(key)) {
+    // All of them have the same remedy, so one error is enough.
+    if let Some(key) = keys_with(ProtocolUse::Required).next() {
         let message = "this scene has no protocol, so it cannot play anything";
-        keys.reader.mistake(&key.place, message, help);
+        reader.mistake(&key.place, message, help);
         return;
     }
-    for key in before {
+    for key in keys_with(ProtocolUse::Expected) {
         let message = format!("this scene has no protocol, so `{}` is ignored", key.value);
-        keys.reader.warning(&key.place, message, help);
+        reader.warning(&key.place, message, help);
     }
 }
 
-/// Reads one sentence of a story, and what happens during it.
-fn beat(mut keys: Keys<'_>) -> Option<WrittenBeat> {
-    let reader = keys.reader;
-    let place = keys.place().clone();
-    let say = keys.string("say");
-    let does = keys.string_or_strings("do");
-    let until = keys.string_or_strings("until");
-    let look = keys.string_or_strings("look");
-    keys.finish();
-
-    if say.is_none() {
-        let help = "say what happens: `{ say = \"The client asks.\", do = \"client 1\" }`";
-        reader.mistake(&place, "this beat has no sentence", help);
-    }
-
-    Some(WrittenBeat {
-        say: say?,
-        does,
-        until,
-        look,
-    })
-}
-
-/// The cast of a scene: its own, or that of the scene that it continues. Also returns the place of
-/// each role.
+/// Returns the cast of a scene: its own, or that of the scene that it continues.
 fn whole_cast(
-    keys: &mut Keys<'_>,
-    name: &Placed<String>,
-    earlier: Option<&Scene>,
+    raw: &RawCast,
+    scene_name: &Placed<String>,
+    previous: Option<&Scene>,
     deck: DeckContext<'_>,
-) -> Option<(Cast, Vec<Place>)> {
-    if let Some(earlier) = earlier {
-        if let Some(place) = keys.ignore("cast") {
-            let message = format!("this scene has the same cast as `{}`", earlier.name);
-            let help = "remove `cast`, or `after`";
-            keys.reader.mistake(&place, message, help);
+    reader: &Reader,
+) -> Option<Cast> {
+    if let Some(previous) = previous {
+        if let RawCast::Roles(span, _) = raw {
+            let message = format!("this scene has the same cast as `{}`", previous.name);
+            reader.mistake(span, message, "remove `cast`, or `after`");
         }
-        return Some((earlier.cast.clone(), Vec::new()));
+        return Some(previous.cast.clone());
     }
 
-    let missing = format!("scene `{}` has no cast", name.value);
-    let example = "say who takes part: `cast = { client = 1, server = 1 }`";
-    let cast = keys.needed_table("cast", &name.place, missing, example);
-    cast.map(|keys| cast_of(keys, deck.called))
+    match raw {
+        RawCast::Roles(span, roles) => Some(cast_of(roles, span, deck.called, reader)),
+        RawCast::Invalid => None,
+        RawCast::Missing => {
+            let message = format!("scene `{}` has no cast", scene_name.value);
+            reader.mistake(&scene_name.place, message, CAST_HELP).none()
+        }
+    }
 }
 
-/// Reads the cast, whose roles are `called` by these names. Also returns the place of each role.
-fn cast_of(keys: Keys<'_>, called: &RoleNames) -> (Cast, Vec<Place>) {
-    let reader = keys.reader;
-    let place = keys.place().clone();
+/// Reads the cast, whose roles are `called` by these names.
+fn cast_of(
+    roles: &[(Placed<String>, u32)],
+    span: &Place,
+    called: &RoleNames,
+    reader: &Reader,
+) -> Cast {
     let mut cast = Cast {
         called: called.clone(),
         ..Cast::default()
@@ -408,7 +335,7 @@ fn cast_of(keys: Keys<'_>, called: &RoleNames) -> (Cast, Vec<Place>) {
 
     let mut places = Vec::new();
 
-    for (role, number) in keys.all_integers() {
+    for (role, number) in roles.iter().cloned() {
         if number == 0 || number > u32::from(ACTORS_OF_A_ROLE_MAX) {
             let message = format!("a cast has 1 to {ACTORS_OF_A_ROLE_MAX} actors per role");
             let help = match number {
@@ -433,11 +360,11 @@ fn cast_of(keys: Keys<'_>, called: &RoleNames) -> (Cast, Vec<Place>) {
 
     if !(1..=ROLES_MAX).contains(&cast.roles.len()) {
         let message = format!("a cast has 1 to {ROLES_MAX} roles");
-        reader.mistake(&place, message, "write `cast = { client = 1, server = 1 }`");
+        reader.mistake(span, message, "write `cast = { client = 1, server = 1 }`");
     }
 
     called_alike(reader, &cast, &places);
-    (cast, places)
+    cast
 }
 
 /// Reports roles that readers could not tell apart.
@@ -515,18 +442,18 @@ impl Names<'_> {
     /// Gives each actor what was written for its role, unless something was written for it alone.
     fn by_actor<V, T: Clone>(
         self,
-        entries: Vec<(Placed<String>, V)>,
-        read: impl Fn(V) -> T,
+        entries: &[(Placed<String>, V)],
+        read: impl Fn(&V) -> T,
     ) -> BTreeMap<Actor, T> {
         let (roles, single): (Vec<_>, Vec<_>) = entries
-            .into_iter()
+            .iter()
             .partition(|(name, _)| self.cast.role(&name.value).is_some());
 
         let mut all = BTreeMap::new();
 
         for (name, value) in roles.into_iter().chain(single) {
             let value = read(value);
-            for actor in self.named(&name) {
+            for actor in self.named(name) {
                 all.insert(actor, value.clone());
             }
         }
@@ -546,16 +473,14 @@ impl Names<'_> {
         role
     }
 
-    fn cluster(self, mut keys: Keys<'_>) -> ClusterBox {
-        let title = keys.string("title").map(|title| words(self.reader, title));
-        let written = keys.strings("roles");
-        keys.finish();
+    fn cluster(self, raw: &RawCluster) -> ClusterBox {
+        let title = raw.title.as_ref().map(|title| words(self.reader, title));
 
         // A box without roles is around everyone.
-        let roles = if written.is_empty() {
+        let roles = if raw.roles.is_empty() {
             (0..self.cast.roles.len()).collect()
         } else {
-            written
+            raw.roles
                 .iter()
                 .filter_map(|role| self.role(&role.value, &role.place))
                 .collect()
@@ -567,11 +492,14 @@ impl Names<'_> {
         }
     }
 
-    fn still(self, WrittenStill { names, messages }: WrittenStill) -> Still {
-        let flights = messages.iter().flat_map(|message| self.flights(message));
+    fn still(self, raw: &RawScene) -> Still {
+        let flights = raw
+            .messages
+            .iter()
+            .flat_map(|message| self.flights(message));
         Still {
             flights: flights.collect(),
-            names: self.by_actor(names, |written| words(self.reader, written)),
+            names: self.by_actor(&raw.names, |name| words(self.reader, name)),
             ..Still::default()
         }
     }
@@ -592,7 +520,7 @@ impl Names<'_> {
             value: part.to_string(),
             place: message.place.clone(),
         });
-        let label = words(self.reader, label);
+        let label = words(self.reader, &label);
         let from = self.named(&from);
         let to = self.named(&to);
 
@@ -649,10 +577,7 @@ impl Names<'_> {
 }
 
 /// Reads the registers of an actor: each as a text, or as a name and its value.
-fn registers_of(
-    reader: &Reader,
-    written: Vec<(Option<Placed<String>>, Placed<String>)>,
-) -> Vec<ShownRegister> {
+fn registers_of(reader: &Reader, written: &NamedStrings) -> Vec<ShownRegister> {
     if let Some((_, extra)) = written.get(REGISTERS_MAX) {
         too_many_registers(reader, &extra.place);
     }
@@ -660,9 +585,8 @@ fn registers_of(
     let mut registers = Vec::new();
 
     for (name, register) in written {
-        let place = register.place.clone();
         let text = words(reader, register);
-        let name = name.map(|name| words(reader, name));
+        let name = name.as_ref().map(|name| words(reader, name));
 
         let parts = match &name {
             Some(name) => Some((name.as_str(), text.as_str())),
@@ -671,7 +595,7 @@ fn registers_of(
 
         let Some((name, value)) = parts.filter(|(_, value)| !value.trim().is_empty()) else {
             let help = "write a name, a space and a value, like \"highest -1\"";
-            reader.mistake(&place, format!("`{text}` has no value"), help);
+            reader.mistake(&register.place, format!("`{text}` has no value"), help);
             continue;
         };
 
@@ -696,12 +620,12 @@ fn too_many_registers(reader: &Reader, place: &Place) {
     reader.mistake(place, message, "show only those that matter on this slide");
 }
 
-fn words(reader: &Reader, written: Placed<String>) -> String {
+fn words(reader: &Reader, written: &Placed<String>) -> String {
     let length = written.value.chars().count();
     if length > WORDS_MAX || written.value.chars().any(char::is_control) {
         let message =
             format!("this text has {length} characters, but the picture has room for {WORDS_MAX}");
         reader.mistake(&written.place, message, "shorten it to one line");
     }
-    written.value
+    written.value.clone()
 }

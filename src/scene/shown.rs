@@ -9,7 +9,6 @@ use crate::protocol::show::{self, with_dashes};
 use crate::protocol::value::{ActorId, Value};
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::play::Play;
-use crate::scene::setting::Setting;
 use crate::scene::{ShownRegister, ValueForm, channels};
 use crate::simulation::world::{Envelope, World};
 use std::collections::{BTreeMap, BTreeSet};
@@ -93,14 +92,14 @@ fn spelt_out(program: &Program, cluster: &Cluster, message: &Message) -> String 
 }
 
 /// The registers of an actor that the picture shows.
-pub fn registers(setting: &Setting, world: &World, id: ActorId) -> Vec<ShownRegister> {
+pub fn registers(play: &Play, world: &World, id: ActorId) -> Vec<ShownRegister> {
     let values = &world.actors[id].registers;
-    self::values(setting, world, id)
+    self::values(play, world, id)
         .map(|(nth, register, text, form)| ShownRegister {
             name: register.in_picture().unwrap_or_default().to_string(),
             form,
             value: text,
-            raw: show::raw(&setting.program, &setting.cluster, &values[nth]),
+            raw: show::raw(&play.program, &play.cluster, &values[nth]),
             register: register.name.clone(),
         })
         .collect()
@@ -108,13 +107,13 @@ pub fn registers(setting: &Setting, world: &World, id: ActorId) -> Vec<ShownRegi
 
 /// The registers of an actor that the picture shows, each with the text and the form of its value.
 pub(super) fn values<'a>(
-    setting: &'a Setting,
+    play: &'a Play,
     world: &'a World,
     id: ActorId,
 ) -> impl Iterator<Item = (RegisterId, &'a Register, String, ValueForm)> {
-    let Setting {
+    let Play {
         program, cluster, ..
-    } = setting;
+    } = play;
     let at = cluster.role(id);
     let values = &world.actors[id].registers;
 
@@ -124,7 +123,7 @@ pub(super) fn values<'a>(
         .filter_map(move |(nth, register)| {
             let how = register.shown.as_ref()?;
             let text = show::register(program, cluster, id, values, nth).unwrap_or_default();
-            let form = form(setting, at, nth, how, &values[nth])
+            let form = form(play, at, nth, how, &values[nth])
                 .unwrap_or_else(|| ValueForm::Text(with_dashes(&text)));
             Some((nth, register, text, form))
         })
@@ -132,21 +131,21 @@ pub(super) fn values<'a>(
 
 /// The form of a value that is more than text: a list, or a set of actors of one role.
 fn form(
-    setting: &Setting,
+    play: &Play,
     role: RoleId,
     register: RegisterId,
     how: &RegisterText,
     value: &Value,
 ) -> Option<ValueForm> {
-    let members = || channels::members(&setting.program, role, register);
+    let members = || channels::members(&play.program, role, register);
     match (value, how.value.as_slice()) {
         (Value::List(all), []) => {
             // Several short names fit where one long name would.
             let items: Vec<String> = all
                 .iter()
                 .map(|item| match item {
-                    Value::Actor(who) => show::initial(&setting.program, &setting.cluster, *who),
-                    item => with_dashes(&show::value(&setting.program, &setting.cluster, item)),
+                    Value::Actor(who) => show::initial(&play.program, &play.cluster, *who),
+                    item => with_dashes(&show::value(&play.program, &play.cluster, item)),
                 })
                 .collect();
             let widest = items.iter().max_by_key(|item| item.chars().count());
@@ -156,7 +155,7 @@ fn form(
                 items,
             })
         }
-        (Value::Set(set), []) => Some(dots(setting, *set, members()?, false)),
+        (Value::Set(set), []) => Some(dots(play, *set, members()?, false)),
         // `{count(votes)}/{majority(acceptors)}`
         (
             Value::Set(set),
@@ -174,15 +173,15 @@ fn form(
 
             // The dots of one role say nothing about a set of another.
             let is_of_role = members().is_none_or(|role| role == of);
-            is_of_role.then(|| dots(setting, *set, of, asks_majority))
+            is_of_role.then(|| dots(play, *set, of, asks_majority))
         }
         _ => None,
     }
 }
 
 /// A dot for each actor of a role.
-fn dots(setting: &Setting, set: u64, role: RoleId, asks_majority: bool) -> ValueForm {
-    let actors = setting.cluster.of(role);
+fn dots(play: &Play, set: u64, role: RoleId, asks_majority: bool) -> ValueForm {
+    let actors = play.cluster.of(role);
     ValueForm::Dots {
         members: actors.map(|actor| set >> actor.0 & 1 == 1).collect(),
         asks_majority,

@@ -145,7 +145,7 @@ impl Play {
         let (beats, missing) = solve(story, self.stage(0), goes_on, reader)?;
 
         if goes_on {
-            self.setting.told = beats.iter().map(|(_, steps)| steps.clone()).collect();
+            self.told = beats.iter().map(|(_, steps)| steps.clone()).collect();
         }
 
         self.take_beats(beats)
@@ -177,9 +177,7 @@ impl Play {
             };
             match fault.row().undone_by {
                 Some(Fault::Restart) if stays_down => {}
-                undo => undo
-                    .into_iter()
-                    .for_each(|undo| self.setting.faults.add(undo)),
+                undo => undo.into_iter().for_each(|undo| self.faults.add(undo)),
             }
         }
 

@@ -10,7 +10,7 @@ use crate::diagnostic::reader::Reader;
 use crate::diagnostic::suggest;
 use crate::protocol::program::{LabelId, Program};
 use crate::scene::play::Play;
-use crate::scene::written::{Switches, WrittenPlay};
+use crate::scene::schema::RawScene;
 use crate::table::keyed::Placed;
 
 /// Returns what readers may switch: the scene with one more line changed, for each line that they
@@ -18,12 +18,12 @@ use crate::table::keyed::Placed;
 /// opens a scene. Unknown labels, and lines without which the scene cannot be opened, go to
 /// `reader`.
 pub(super) fn of(
-    written: &WrittenPlay,
+    raw: &RawScene,
     play: &Play,
-    open: impl Fn(&WrittenPlay, &Reader) -> Option<Play>,
+    open: impl Fn(&RawScene, &Reader) -> Option<Play>,
     reader: &Reader,
 ) -> (Vec<Play>, Vec<String>) {
-    let labels = labels(written, play, reader);
+    let labels = labels(raw, play, reader);
     let (back, out): (Vec<_>, Vec<_>) = labels
         .into_iter()
         .partition(|label| play.without.contains(&label.value) || play.with.contains(&label.value));
@@ -38,20 +38,20 @@ pub(super) fn of(
     let variants = out
         .iter()
         .chain(&searched)
-        .filter_map(|label| variant(written, play, label, &open, reader));
+        .filter_map(|label| variant(raw, play, label, &open, reader));
     let back = back.into_iter().map(|label| label.value);
     (variants.collect(), back.collect())
 }
 
 /// The scene with one more line changed.
 fn variant(
-    written: &WrittenPlay,
+    raw: &RawScene,
     play: &Play,
     label: &Placed<String>,
-    open: &impl Fn(&WrittenPlay, &Reader) -> Option<Play>,
+    open: &impl Fn(&RawScene, &Reader) -> Option<Play>,
     reader: &Reader,
 ) -> Option<Play> {
-    let mut variant = written.untold();
+    let mut variant = raw.to_variant();
     let is_other = |it: &Placed<String>| it.value != label.value;
     let before = variant.without.len() + variant.with.len();
     variant.without.retain(is_other);
@@ -76,15 +76,15 @@ fn variant(
     };
 
     // If a story lets readers undo something, they can undo it then, too.
-    variant.setting.faults = play.faults;
-    variant.setting.changed = Some(label.value.clone());
+    variant.faults = play.faults;
+    variant.changed = Some(label.value.clone());
     Some(variant)
 }
 
 /// The labels that have switches, each once, and where they are asked for.
-fn labels(written: &WrittenPlay, play: &Play, reader: &Reader) -> Vec<Placed<String>> {
-    match &written.switches {
-        Switches::All(place) => {
+fn labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Placed<String>> {
+    match &raw.switches.all {
+        Some(place) => {
             if play.whole.labels.is_empty() {
                 let message = format!("`{}` has no line with a label", play.protocol);
                 let help = "add a label at the end of a line, like `@adopt`, or remove `switches`";
@@ -100,10 +100,10 @@ fn labels(written: &WrittenPlay, play: &Play, reader: &Reader) -> Vec<Placed<Str
                 })
                 .collect()
         }
-        Switches::Of(labels) => {
+        None => {
             let mut known: Vec<Placed<String>> = Vec::new();
 
-            for label in labels {
+            for label in &raw.switches.labels {
                 if known.iter().any(|it| it.value == label.value) {
                     let message = format!("`{}` is listed twice", label.value);
                     reader.mistake(&label.place, message, "remove one of them");
@@ -119,11 +119,15 @@ fn labels(written: &WrittenPlay, play: &Play, reader: &Reader) -> Vec<Placed<Str
 
 /// The labels of the lines that a scene lacks. Unknown labels go to `reader`, and so does
 /// advice about lines that the scene lacks or has anyway.
-pub(super) fn lacking(program: &Program, written: &WrittenPlay, reader: &Reader) -> Vec<LabelId> {
-    let protocol = &written.protocol.value;
+pub(super) fn lacking(
+    program: &Program,
+    protocol: &str,
+    raw: &RawScene,
+    reader: &Reader,
+) -> Vec<LabelId> {
     let mut lacking = program.off.clone();
 
-    for label in &written.with {
+    for label in &raw.with {
         let Some(id) = self::label(program, protocol, label, reader) else {
             continue;
         };
@@ -138,7 +142,7 @@ pub(super) fn lacking(program: &Program, written: &WrittenPlay, reader: &Reader)
         lacking.retain(|off| *off != id);
     }
 
-    for label in &written.without {
+    for label in &raw.without {
         let Some(id) = self::label(program, protocol, label, reader) else {
             continue;
         };

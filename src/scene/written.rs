@@ -5,15 +5,11 @@ use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostic, Place, suggest};
 use crate::protocol::claim::{ClaimKind, DecidedBy};
 use crate::protocol::program::{ClaimId, Program, Role};
-use crate::protocol::value::ActorId;
-use crate::scene::answer::WrittenAnswer;
-use crate::scene::button::WrittenButton;
+use crate::scene::schema::RawScene;
 use crate::simulation::fault::{FAULTS, Fault, FaultSet};
 use crate::simulation::settle::Drive;
 use crate::simulation::timing::Timing;
-use crate::simulation::world::Rules;
-use crate::story::{WrittenBeat, clicks};
-use crate::table::keyed::Placed;
+use crate::story::clicks;
 use serde::Serialize;
 
 /// The maximum number of seeds in a scene.
@@ -22,91 +18,17 @@ pub const SEEDS_MAX: usize = 9;
 /// The maximum number of kinds of messages in a protocol whose messages wait for readers.
 const MESSAGES_MAX: usize = 64;
 
-/// What a scene says about its protocol, as written.
-#[derive(Clone, Debug)]
-pub struct WrittenPlay {
-    /// The name of the protocol.
-    pub protocol: Placed<String>,
-    /// Whether the picture shows the registers of actors.
-    pub shows_registers: bool,
-    /// Where each role of the cast is in the file.
-    pub roles: Vec<Place>,
-    /// `step`, `auto` or `network`.
-    pub drive: Option<Placed<String>>,
-    /// The messages that readers deliver.
-    pub waits: Vec<Placed<String>>,
-    /// What readers are dared to do: a goal to reach, or an invariant to break.
-    pub dare: Option<Placed<String>>,
-    /// What the page says if that cannot be done.
-    pub never: Option<Placed<String>>,
-    /// Some of [`FAULTS`].
-    pub faults: Vec<Placed<String>>,
-    /// The seeds.
-    pub seeds: Vec<Placed<u32>>,
-    /// Clicks before the slide opens.
-    pub start: Vec<Placed<String>>,
-    /// Clicks of the demo.
-    pub demo: Vec<Placed<String>>,
-    /// A story in sentences, instead of a demo.
-    pub story: Vec<WrittenBeat>,
-    /// A goal to reach or an invariant to break in the demo.
-    pub find: Option<Placed<String>>,
-    /// The word before the outcomes of runs, if they are to be listed: `elected`.
-    pub endings: Option<Placed<String>>,
-    /// The answers that readers can choose from before the story.
-    pub answers: Vec<WrittenAnswer>,
-    /// The buttons below the picture.
-    pub buttons: Vec<WrittenButton>,
-    /// The registers in the table beside the picture.
-    pub values: Vec<Placed<String>>,
-    /// The register that a reader may guess and then reveal: `proposer 1: phase`.
-    pub reveal: Option<Placed<String>>,
-    /// The labels of the lines that the scene leaves out.
-    pub without: Vec<Placed<String>>,
-    /// The labels of the lines that are `off` in the protocol and that the scene puts in.
-    pub with: Vec<Placed<String>>,
-    /// The lines that readers may strike out or put in.
-    pub switches: Switches,
-    /// Limits of the protocol that have other values here.
-    pub limits: Vec<(Placed<String>, u32)>,
-    /// The numbers that readers may change, each with the values from which they choose.
-    pub numbers: Vec<(Placed<String>, Vec<Placed<u32>>)>,
-    /// How much is searched: `states` and `orders`.
-    pub budget: Vec<(Placed<String>, u32)>,
-}
-
-impl WrittenPlay {
-    /// The same without what is told and asked, for readers who have changed what it plays.
-    pub fn untold(&self) -> WrittenPlay {
-        WrittenPlay {
-            switches: Switches::Of(Vec::new()),
-            numbers: Vec::new(),
-            demo: Vec::new(),
-            story: Vec::new(),
-            find: None,
-            endings: None,
-            answers: Vec::new(),
-            reveal: None,
-            ..self.clone()
-        }
-    }
-}
-
-/// The lines that readers may strike out or put in.
-#[derive(Clone, Debug)]
-pub enum Switches {
-    /// The lines with these labels.
-    Of(Vec<Placed<String>>),
-    /// All lines that have a label, and where the scene asks for that.
-    All(Place),
-}
-
-/// How much of a scene is searched.
+/// The bounds of the searches of a scene.
+///
+/// Its JSON is hashed into the keys of `.checks`, so the names and the order of the fields are a
+/// stored format: changing them would invalidate every cached result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct SearchBudget {
     /// The maximum number of states in a search of every order.
+    #[serde(rename = "states")]
     pub states: u32,
     /// The number of random orders, if there are more states.
+    #[serde(rename = "orders")]
     pub orders: u32,
 }
 
@@ -120,12 +42,12 @@ impl Default for SearchBudget {
 }
 
 /// Warns about keys that have no effect with the other keys of a scene, or with its protocol.
-pub(super) fn warn_of_ignored(written: &WrittenPlay, program: &Program, reader: &Reader) {
-    if let Some(click) = written.demo.first().filter(|_| !written.story.is_empty()) {
+pub(super) fn warn_of_ignored(raw: &RawScene, program: &Program, reader: &Reader) {
+    if let Some(click) = raw.demo.first().filter(|_| !raw.story.is_empty()) {
         let message = "this scene has a `story`, so `demo` is ignored";
         reader.warning(&click.place, message, "remove one of them");
     }
-    if let Some(word) = &written.endings
+    if let Some(word) = &raw.endings
         && program.outcome.is_none()
     {
         let message = "the protocol has no `outcome`, so `endings` is ignored";
@@ -135,10 +57,10 @@ pub(super) fn warn_of_ignored(written: &WrittenPlay, program: &Program, reader: 
 }
 
 /// How much is searched.
-pub(super) fn budget(written: &WrittenPlay, reader: &Reader) -> SearchBudget {
+pub(super) fn budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
     let mut budget = SearchBudget::default();
 
-    for (name, number) in &written.budget {
+    for (name, number) in &raw.budget {
         match name.value.as_str() {
             _ if *number == 0 => {
                 let help = "write a larger number, or remove it";
@@ -158,10 +80,10 @@ pub(super) fn budget(written: &WrittenPlay, reader: &Reader) -> SearchBudget {
 }
 
 /// The limits of the protocol, unless the scene sets others.
-pub(super) fn limits(written: &WrittenPlay, program: &Program, reader: &Reader) -> Vec<i32> {
+pub(super) fn limits(raw: &RawScene, program: &Program, reader: &Reader) -> Vec<i32> {
     let mut limits: Vec<i32> = program.limits.iter().map(|(_, number)| *number).collect();
 
-    for (name, number) in &written.limits {
+    for (name, number) in &raw.limits {
         let at = program
             .limits
             .iter()
@@ -199,11 +121,11 @@ pub struct Find {
 }
 
 /// What makes actors act.
-pub(super) fn drive(written: &WrittenPlay, program: &Program, reader: &Reader) -> Drive {
-    let drive = written.drive.as_ref();
+pub(super) fn drive(raw: &RawScene, program: &Program, reader: &Reader) -> Drive {
+    let drive = raw.drive.as_ref();
     let is_network = drive.is_some_and(|drive| drive.value == "network");
 
-    let of_network = written.waits.first().or(written.dare.as_ref());
+    let of_network = raw.waits.first().or(raw.dare.as_ref());
     if let Some(other) = of_network.filter(|_| !is_network) {
         let message = "in this scene, readers do not decide which message arrives next";
         let help = "write `drive = \"network\"`";
@@ -217,7 +139,7 @@ pub(super) fn drive(written: &WrittenPlay, program: &Program, reader: &Reader) -
     match drive.value.as_str() {
         "step" => Drive::Step,
         "auto" => Drive::Auto,
-        "network" => network(written, program, reader),
+        "network" => network(raw, &drive.place, program, reader),
         other => {
             let message = format!("`{other}` is not a valid `drive`");
             let help = "write `step` if each click is one action, `auto` if actors act on their \
@@ -233,7 +155,7 @@ pub(super) fn drive(written: &WrittenPlay, program: &Program, reader: &Reader) -
 }
 
 /// What makes actors act if readers deliver the messages named by `waits`, or all.
-fn network(written: &WrittenPlay, program: &Program, reader: &Reader) -> Drive {
+fn network(raw: &RawScene, drive_span: &Place, program: &Program, reader: &Reader) -> Drive {
     let has_queue = program.roles.iter().any(has_to_queue);
     let problem = if program.keeps_order() {
         Some("its channels keep order")
@@ -247,19 +169,14 @@ fn network(written: &WrittenPlay, program: &Program, reader: &Reader) -> Drive {
 
     if let Some(why) = problem {
         let message = format!("readers cannot deliver the messages of this protocol: {why}");
-        let place = written
-            .drive
-            .as_ref()
-            .map(|drive| &drive.place)
-            .unwrap_or(&written.protocol.place);
-        reader.mistake(place, message, "use `drive = \"auto\"`");
+        reader.mistake(drive_span, message, "use `drive = \"auto\"`");
         return Drive::Auto;
     }
 
     // A bit for each kind of message that waits for readers; without `waits`, all do.
-    let mut waits = if written.waits.is_empty() { !0 } else { 0 };
+    let mut waits = if raw.waits.is_empty() { !0 } else { 0 };
 
-    for name in &written.waits {
+    for name in &raw.waits {
         let mut known = program.messages.iter();
         match known.position(|known| *known == name.value) {
             Some(nth) => waits |= 1 << nth,
@@ -286,10 +203,10 @@ fn has_to_queue(role: &Role) -> bool {
 }
 
 /// The faults that readers may cause.
-pub(super) fn faults(written: &WrittenPlay, program: &Program, reader: &Reader) -> FaultSet {
+pub(super) fn faults(raw: &RawScene, program: &Program, reader: &Reader) -> FaultSet {
     let mut faults = FaultSet::default();
 
-    for fault in &written.faults {
+    for fault in &raw.faults {
         let Some(row) = Fault::named(&fault.value) else {
             let message = format!("`{}` is not a fault", fault.value);
             let all = FAULTS.map(|row| format!("`{}`", row.name)).join(", ");
@@ -319,13 +236,13 @@ pub(super) fn faults(written: &WrittenPlay, program: &Program, reader: &Reader) 
 }
 
 /// The timing of each run.
-pub(super) fn timings(written: &WrittenPlay, reader: &Reader) -> Vec<Timing> {
-    if let Some(extra) = written.seeds.get(SEEDS_MAX) {
+pub(super) fn timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
+    if let Some(extra) = raw.seeds.get(SEEDS_MAX) {
         let message = format!("more than {SEEDS_MAX} seeds");
         reader.mistake(&extra.place, message, "keep only the interesting ones");
     }
 
-    let seeds = written.seeds.iter().take(SEEDS_MAX);
+    let seeds = raw.seeds.iter().take(SEEDS_MAX);
     let mut timings: Vec<Timing> = seeds.map(|seed| Timing::drawn(seed.value)).collect();
     if timings.is_empty() {
         timings.push(Timing::drawn(1));
@@ -333,37 +250,16 @@ pub(super) fn timings(written: &WrittenPlay, reader: &Reader) -> Vec<Timing> {
     timings
 }
 
-/// The register that may be revealed, and its actor.
-pub(super) fn reveal(
-    written: &WrittenPlay,
-    rules: Rules<'_>,
-    reader: &Reader,
-) -> Option<(ActorId, usize)> {
-    let reveal = written.reveal.as_ref()?;
-    let Some((who, register)) = reveal.value.split_once(": ") else {
-        let message = format!("`{}` does not name an actor and a register", reveal.value);
-        let help = "write both, like \"proposer 1: phase\"";
-        return reader.mistake(&reveal.place, message, help).none();
-    };
-
-    let actor = clicks::actor(who, reveal, rules, reader)?;
-    let registers = &rules.program.roles[rules.cluster.role(actor)].registers;
-    let at = registers.iter().position(|known| known.name == register);
-
-    if at.is_none() {
-        let names = registers.iter().map(|known| known.name.as_str());
-        let message = format!("{who} has no register `{register}`");
-        reader.mistake(&reveal.place, message, suggest::remedy(register, names));
-    }
-
-    Some((actor, at?))
-}
-
 /// The run that the build has to find, if any.
-pub(super) fn find(written: &WrittenPlay, program: &Program, reader: &Reader) -> Option<Find> {
-    let is_dare = written.dare.is_some();
+pub(super) fn find(
+    raw: &RawScene,
+    protocol: &str,
+    program: &Program,
+    reader: &Reader,
+) -> Option<Find> {
+    let is_dare = raw.dare.is_some();
 
-    if let (Some(dare), Some(find)) = (&written.dare, &written.find) {
+    if let (Some(dare), Some(find)) = (&raw.dare, &raw.find) {
         let message = "a scene cannot both dare its readers to do something and show how";
         let help = "remove `find`: readers can ask how it is done";
         let twice = Diagnostic::mistake(find.place.clone(), message)
@@ -371,23 +267,23 @@ pub(super) fn find(written: &WrittenPlay, program: &Program, reader: &Reader) ->
         reader.report(twice.help(help));
     }
 
-    if let Some(never) = written.never.as_ref().filter(|_| !is_dare) {
+    if let Some(never) = raw.never.as_ref().filter(|_| !is_dare) {
         let message = "`never` is what a page says if readers cannot do what it dares them to do";
         let help = "add `dare`, or remove `never`";
         reader.mistake(&never.place, message, help);
     }
 
-    let name = written.dare.as_ref().or(written.find.as_ref());
+    let name = raw.dare.as_ref().or(raw.find.as_ref());
     let name = name.filter(|name| !name.value.is_empty())?;
 
     // What `find` asks for can follow a story.
-    let told = written
+    let told = raw
         .story
         .first()
         .map(|beat| &beat.say.place)
         .filter(|_| is_dare);
 
-    if let Some(click) = written.demo.first().map(|click| &click.place).or(told) {
+    if let Some(click) = raw.demo.first().map(|click| &click.place).or(told) {
         let key = if is_dare { "dare" } else { "find" };
         let message = format!("a scene cannot have both `{key}` and a run of its own");
         let mistake =
@@ -402,7 +298,6 @@ pub(super) fn find(written: &WrittenPlay, program: &Program, reader: &Reader) ->
     });
 
     let Some((claim, _)) = claims.clone().find(|(_, claim)| claim.name == name.value) else {
-        let protocol = &written.protocol.value;
         let message = format!("`{protocol}` has no goal or invariant `{}`", name.value);
         let remedy = suggest::remedy(&name.value, claims.map(|(_, claim)| claim.name.as_str()));
         return reader.mistake(&name.place, message, remedy).none();
@@ -416,29 +311,13 @@ pub(super) fn find(written: &WrittenPlay, program: &Program, reader: &Reader) ->
     })
 }
 
-/// The registers that a table shows: each as its role and its place there.
-pub(super) fn values(
-    written: &[Placed<String>],
-    program: &Program,
-    reader: &Reader,
-) -> Vec<(usize, usize)> {
-    let known = |role: &Role, name: &str| role.registers.iter().position(|it| it.name == name);
-    let mut values = Vec::new();
+#[cfg(test)]
+mod tests {
+    use super::SearchBudget;
 
-    for name in written {
-        let found = program
-            .roles
-            .iter()
-            .enumerate()
-            .filter_map(|(at, role)| Some((at, known(role, &name.value)?)));
-        let before = values.len();
-        values.extend(found);
-        if values.len() == before {
-            let message = format!("nobody has a register `{}`", name.value);
-            let all = program.roles.iter().flat_map(|role| &role.registers);
-            let help = suggest::remedy(&name.value, all.map(|register| register.name.as_str()));
-            reader.mistake(&name.place, message, help);
-        }
+    #[test]
+    fn a_budget_is_serialized_as_the_keys_of_cached_results_expect() {
+        let json = serde_json::to_string(&SearchBudget::default()).expect("it has only numbers");
+        assert_eq!(json, r#"{"states":130000,"orders":20000}"#);
     }
-    values
 }

@@ -310,7 +310,7 @@ fn cover(first: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
         ("the column `more`", !first.more.html.is_empty()),
         ("the sentences of `story`", has(|play| play.story.is_said())),
         ("`guess`", has(|play| !play.answers.is_empty())),
-        ("`buttons`", has(|play| !play.buttons.is_empty())),
+        ("`buttons`", has(|play| !play.controls.buttons.is_empty())),
         (
             "`dare`",
             has(|play| play.find.as_ref().is_some_and(|find| find.is_dare)),

@@ -52,7 +52,7 @@ impl<'c> FirstSeen<'c> {
             first.rows.insert(row(&scene.place), on(Part::Scene));
 
             if let Some(play) = &scene.play {
-                let path = play.setting.whole.source.path.as_str();
+                let path = play.whole.source.path.as_str();
                 let known = first.protocols.entry(path).or_insert(Seen::Nowhere);
                 *known = on(Part::Protocol).min(*known);
             }

@@ -186,20 +186,6 @@ impl<'a> Keys<'a> {
         }
     }
 
-    /// The same keys, to be read once more. Their mistakes go to another reader.
-    pub fn again<'b>(&self, reader: &'b Reader) -> Keys<'b>
-    where
-        'a: 'b,
-    {
-        let entries = self.entries.iter();
-        Keys {
-            reader,
-            place: self.place.clone(),
-            entries: entries.map(|entry| Entry { reader, ..*entry }).collect(),
-            asked: Vec::new(),
-        }
-    }
-
     /// Where this table starts.
     pub fn place(&self) -> &Place {
         &self.place
@@ -282,18 +268,9 @@ impl<'a> Keys<'a> {
         self.take(name)?.table()
     }
 
-    /// The table at `name`. Without one, `help` says how to write it: if the key is missing, in a
-    /// mistake at `place`.
-    pub fn needed_table(
-        &mut self,
-        name: &'static str,
-        place: &Place,
-        missing: String,
-        help: &str,
-    ) -> Option<Keys<'a>> {
-        let Some(entry) = self.take(name) else {
-            return self.reader.mistake(place, missing, help).none();
-        };
+    /// Returns the table at `name`. Another type of value is an error with this `help`.
+    pub fn table_with_help(&mut self, name: &'static str, help: &str) -> Option<Keys<'a>> {
+        let entry = self.take(name)?;
         match entry.value.get_ref().as_table() {
             Some(_) => entry.table(),
             None => entry.mistaken(TABLE, help),

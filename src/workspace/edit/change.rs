@@ -3,8 +3,8 @@
 //! A change replaces one text where it is written, and everything around it stays as it is. Nothing
 //! is changed if the deck could then no longer be built.
 
+use crate::deck::columns;
 use crate::deck::image::{ENDINGS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, is_image};
-use crate::deck::slides;
 use crate::diagnostic::{Diagnostic, Diagnostics, Place, Severity, Source};
 use crate::protocol;
 use crate::site::Inputs;
@@ -119,7 +119,7 @@ pub(super) fn written_at(
                 column: column.clone(),
                 text: text.to_string(),
             };
-            let table = changed(file, bytes(deck, file)?, slides::COLUMNS, &change);
+            let table = changed(file, bytes(deck, file)?, columns::COLUMNS, &change);
             files.insert(file.clone(), table.map_err(Refusal::Cannot)?);
         }
 

@@ -1,5 +1,6 @@
 //! Moves, copies, hides, removes and adds slides: rows of the table, with what belongs to them.
 
+use crate::deck::columns;
 use crate::deck::image;
 use crate::deck::slides::{self, WrittenSlide};
 use crate::diagnostic::{Diagnostics, Source};
@@ -105,7 +106,7 @@ impl Table {
     }
 
     fn change(&mut self, change: &Change) -> Result<(), Refusal> {
-        let changed = changed(&self.file, &self.bytes, slides::COLUMNS, change);
+        let changed = changed(&self.file, &self.bytes, columns::COLUMNS, change);
         self.bytes = changed.map_err(Refusal::Cannot)?;
         Ok(())
     }

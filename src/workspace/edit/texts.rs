@@ -218,25 +218,10 @@ fn of_scene(deck: &Inputs, scene: &Scene) -> Vec<Text> {
 
 /// The sentences and answers of a scene as HTML, by the place at which they begin.
 fn typeset(scene: &Scene) -> BTreeMap<usize, &str> {
-    let mut typeset = BTreeMap::new();
-    let Some(play) = &scene.play else {
-        return typeset;
-    };
-    for beat in &play.story.beats {
-        if let Some(say) = &beat.say {
-            typeset.insert(say.place.range.start, beat.html.as_str());
-        }
-    }
-    for answer in &play.answers {
-        typeset.insert(answer.say.place.range.start, answer.html.as_str());
-    }
-    for button in &play.buttons {
-        typeset.insert(button.say.place.range.start, button.html.as_str());
-    }
-    if let Some(never) = &play.never {
-        typeset.insert(never.say.place.range.start, never.html.as_str());
-    }
-    typeset
+    let texts = scene.play.iter().flat_map(|play| play.rendered_texts());
+    texts
+        .map(|(source, html)| (source.place.range.start, html))
+        .collect()
 }
 
 /// What a text of a scene is called, by the keys that lead to it. `None` if readers do not see it.

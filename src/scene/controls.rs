@@ -1,0 +1,188 @@
+//! Turns the keys of a scene that only affect its page into controls: buttons, the table of values,
+//! and the like. No search depends on them.
+//!
+//! The methods of [`Controls`] destructure it without `..`, so that a new field does not compile
+//! until each of them has dealt with it.
+
+use crate::diagnostic::reader::Reader;
+use crate::diagnostic::suggest;
+use crate::protocol::program::{Program, Role};
+use crate::protocol::value::ActorId;
+use crate::scene::schema::{RawButton, RawScene, SceneKey};
+use crate::simulation::timeline::{Act, Timeline};
+use crate::simulation::world::Rules;
+use crate::story::clicks;
+use crate::table::keyed::Placed;
+
+/// The controls and texts around a picture that plays.
+#[derive(Debug)]
+pub struct Controls {
+    /// The register that a reader may reveal: its actor, and its index in the actor's role.
+    pub reveal: Option<(ActorId, usize)>,
+    /// The buttons below the picture.
+    pub buttons: Vec<Button>,
+    /// The registers in the table beside the picture, as indices of the role and of its register.
+    pub values: Vec<(usize, usize)>,
+    /// The sentence that the page shows if the dare is impossible.
+    pub never: Option<MarkdownText>,
+}
+
+/// A button that does several things at once, which readers could also do one by one.
+#[derive(Clone, Debug)]
+pub struct Button {
+    /// The text on it.
+    pub text: MarkdownText,
+    /// Its clicks, which all happen at the same moment.
+    pub acts: Vec<Act>,
+}
+
+/// A text of a scene, as source and as HTML.
+#[derive(Clone, Debug)]
+pub struct MarkdownText {
+    /// The Markdown in `scenes.toml`.
+    pub source: Placed<String>,
+    /// The translated and sanitized HTML. Empty until the texts of the scene are rendered.
+    pub html: String,
+}
+
+impl Controls {
+    /// Resolves the names in `raw` for a scene that opens after `opening`. Errors go to `reader`.
+    pub(crate) fn resolve(
+        raw: &RawScene,
+        rules: Rules<'_>,
+        opening: &Timeline,
+        reader: &Reader,
+    ) -> Controls {
+        let (reveal, buttons) = (raw.reveal.as_ref(), raw.buttons.iter());
+        Controls {
+            reveal: reveal.and_then(|reveal| resolve_reveal(reveal, rules, reader)),
+            buttons: buttons
+                .map(|button| resolve_button(button, rules, opening, reader))
+                .collect(),
+            values: resolve_values(&raw.values, rules.program, reader),
+            never: raw.never.as_ref().map(MarkdownText::new),
+        }
+    }
+
+    /// Returns the texts by key. The editor offers them, and `page.html` gets each key's list of
+    /// HTML as `slide.play.KEY`.
+    pub fn texts_by_key(&self) -> Vec<(SceneKey, Vec<&MarkdownText>)> {
+        let Controls {
+            reveal: _,
+            buttons,
+            values: _,
+            never,
+        } = self;
+        let buttons = buttons.iter().map(|button| &button.text);
+        vec![
+            (SceneKey::Buttons, buttons.collect()),
+            (SceneKey::Never, never.iter().collect()),
+        ]
+    }
+
+    /// Returns the same texts, to be translated and rendered.
+    pub(crate) fn texts_mut(&mut self) -> impl Iterator<Item = &mut MarkdownText> {
+        let Controls {
+            reveal: _,
+            buttons,
+            values: _,
+            never,
+        } = self;
+        let buttons = buttons.iter_mut().map(|button| &mut button.text);
+        buttons.chain(never)
+    }
+
+    /// Whether the page needs the larger script with `web/player/parts.js`, and `parts.css`.
+    pub fn needs_player_parts(&self) -> bool {
+        // `never` only appears with a dare, which needs them anyway.
+        let Controls {
+            reveal: _,
+            buttons,
+            values,
+            never: _,
+        } = self;
+        !buttons.is_empty() || !values.is_empty()
+    }
+}
+
+impl MarkdownText {
+    fn new(source: &Placed<String>) -> MarkdownText {
+        MarkdownText {
+            source: source.clone(),
+            html: String::new(),
+        }
+    }
+}
+
+/// Resolves `"proposer 1: phase"` to an actor and the index of its register.
+fn resolve_reveal(
+    reveal: &Placed<String>,
+    rules: Rules<'_>,
+    reader: &Reader,
+) -> Option<(ActorId, usize)> {
+    let Some((actor_name, register)) = reveal.value.split_once(": ") else {
+        let message = format!("`{}` does not name an actor and a register", reveal.value);
+        let help = "write both, like \"proposer 1: phase\"";
+        return reader.mistake(&reveal.place, message, help).none();
+    };
+
+    let actor = clicks::actor(actor_name, reveal, rules, reader)?;
+    let role = &rules.program.roles[rules.cluster.role(actor)];
+    let index = register_index(role, register);
+
+    if index.is_none() {
+        let names = role.registers.iter().map(|known| known.name.as_str());
+        let message = format!("{actor_name} has no register `{register}`");
+        reader.mistake(&reveal.place, message, suggest::remedy(register, names));
+    }
+
+    Some((actor, index?))
+}
+
+fn resolve_button(
+    raw: &RawButton,
+    rules: Rules<'_>,
+    opening: &Timeline,
+    reader: &Reader,
+) -> Button {
+    let parsed = raw
+        .clicks
+        .iter()
+        .filter_map(|click| clicks::read(click, rules, reader));
+    Button {
+        text: MarkdownText::new(&raw.say),
+        acts: parsed
+            .flat_map(|click| clicks::resolve(&click.act, rules, opening))
+            .collect(),
+    }
+}
+
+/// Resolves each name to the registers of that name in all roles.
+fn resolve_values(
+    names: &[Placed<String>],
+    program: &Program,
+    reader: &Reader,
+) -> Vec<(usize, usize)> {
+    let mut values = Vec::new();
+
+    for name in names {
+        let roles = program.roles.iter().enumerate();
+        let found =
+            roles.filter_map(|(index, role)| Some((index, register_index(role, &name.value)?)));
+        let n_before = values.len();
+        values.extend(found);
+
+        if values.len() == n_before {
+            let message = format!("nobody has a register `{}`", name.value);
+            let all = program.roles.iter().flat_map(|role| &role.registers);
+            let help = suggest::remedy(&name.value, all.map(|register| register.name.as_str()));
+            reader.mistake(&name.place, message, help);
+        }
+    }
+    values
+}
+
+fn register_index(role: &Role, name: &str) -> Option<usize> {
+    let mut registers = role.registers.iter();
+    registers.position(|register| register.name == name)
+}

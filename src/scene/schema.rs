@@ -1,0 +1,464 @@
+//! The schema of `scenes.toml`: one row for each key of a scene. Turns a TOML table into a
+//! [`RawScene`], whose values have the right types but are not yet checked against each other.
+//!
+//! The parser, messages, completion, the variants of a scene, the editor and the test of
+//! `docs/scenes.md` all read this table. Messages list the keys in its order.
+
+use crate::deck::Group;
+use crate::diagnostic::Place;
+use crate::scene::answer::{self, WrittenAnswer};
+use crate::story::WrittenBeat;
+use crate::table::keyed::{Keys, NamedStrings, Placed};
+
+/// Defines [`SceneKey`], [`RawScene`] and its parser from the same rows, so that none of them can
+/// miss a key. The name of the field is the name of the key, and its type selects the parser.
+macro_rules! scene_keys {
+    ($($(#[$doc:meta])+
+       $variant:ident $name:ident: $type:ty,
+       $protocol:ident, $purpose:ident, $group:ident, $label:literal, $texts:expr;
+    )+) => {
+        /// A key of a scene.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum SceneKey {
+            $($(#[$doc])+ $variant,)+
+        }
+
+        impl SceneKey {
+            /// All keys, in the order of the schema.
+            pub const ALL: &[SceneKey] = &[$(SceneKey::$variant),+];
+
+            /// Returns the key's row of the schema.
+            pub const fn spec(self) -> KeySpec {
+                use ReaderTexts::*;
+                match self {
+                    $(SceneKey::$variant => KeySpec {
+                        name: stringify!($name),
+                        value_type: <$type>::TYPE,
+                        protocol: ProtocolUse::$protocol,
+                        purpose: Purpose::$purpose,
+                        group: Group::$group,
+                        label: $label,
+                        texts: $texts,
+                    },)+
+                }
+            }
+        }
+
+        /// A scene as it is written. A missing key is `None` or empty.
+        #[derive(Clone, Debug)]
+        #[deny(dead_code, reason = "a key that nothing reads would be ignored silently")]
+        pub(crate) struct RawScene {
+            $($(#[$doc])+ pub $name: $type,)+
+        }
+
+        impl RawScene {
+            /// Parses the table of a scene. Reports unknown keys and values of the wrong type.
+            pub fn parse(mut keys: Keys<'_>) -> RawScene {
+                let raw = RawScene {
+                    $($name: <$type>::parse_key(&mut keys, stringify!($name)),)+
+                };
+                keys.finish();
+                raw
+            }
+
+            fn remove(&mut self, key: SceneKey) {
+                match key {
+                    $(SceneKey::$variant => self.$name = Default::default(),)+
+                }
+            }
+        }
+    };
+}
+
+// Variant name: type, protocol, purpose, group, label, texts for readers
+scene_keys! {
+    /// The states of the slides that show the scene.
+    Slides slides: Integers, Optional, Setup, Slide, "slides", NoText;
+    /// The scene that this picture continues.
+    After after: Text, Forbidden, Setup, Picture, "continues", NoText;
+    /// The number of actors of each role.
+    Cast cast: RawCast, Optional, Setup, Picture, "cast", NoText;
+    /// The crashed actors. An empty list differs from none: it revives those of the picture before.
+    Dead dead: Option<Strings>, Optional, Setup, Picture, "crashed", NoText;
+    /// The highlighted actors.
+    Lit lit: Strings, Optional, Setup, Picture, "highlighted", NoText;
+    /// The values that actors hold. An empty table hides the registers of the protocol.
+    Registers registers: Option<Table<NamedStrings>>,
+        Optional, Setup, Picture, "registers", Entries("what {} holds");
+    /// Display names of single actors.
+    Names names: Table<Placed<String>>, Forbidden, Setup, Picture, "names", Entries("name of {}");
+    /// The messages in flight.
+    Messages messages: Strings, Forbidden, Setup, Picture, "messages", Items("message {}");
+    /// The speech bubbles of actors.
+    Says says: Table<Placed<String>>, Optional, Setup, Picture, "bubbles", Entries("what {} says");
+    /// A box around some roles.
+    Cluster cluster: Option<RawCluster>,
+        Optional, Setup, Picture, "box", Field("title", "title of the box");
+    /// The pairs of roles or actors that are connected.
+    Channels channels: Strings, Optional, Setup, Picture, "channels", NoText;
+    /// The text alternative of the picture.
+    Description description: Text,
+        Optional, Setup, Picture, "description", Whole("the picture in words");
+    /// The kind of picture: `lines`.
+    Picture picture: Text, Optional, Setup, Picture, "kind of picture", NoText;
+    /// The name of the protocol.
+    Protocol protocol: Text, Optional, Setup, Protocol, "protocol", NoText;
+    /// The drive: `step`, `auto` or `network`.
+    Drive drive: Text, Required, Setup, Protocol, "drive", NoText;
+    /// The messages that readers deliver.
+    Waits waits: Strings, Expected, Setup, Protocol, "messages that readers deliver", NoText;
+    /// The goal that readers are dared to reach, or the invariant to break.
+    Dare dare: Text, Expected, Challenge, Story, "dare", NoText;
+    /// The sentence that the page shows if the dare is impossible.
+    Never never: Text,
+        Expected, Challenge, Story, "impossible dare", Whole("if nobody can do it");
+    /// The faults that readers may cause.
+    Faults faults: Strings, Required, Setup, Picture, "faults", NoText;
+    /// The seeds of the runs.
+    Seeds seeds: Integers, Required, Setup, Protocol, "seeds", NoText;
+    /// The clicks before the slide opens.
+    Start start: Strings, Required, Setup, Story, "start", NoText;
+    /// The clicks of a demo.
+    Demo demo: Strings, Required, Narration, Story, "demo", NoText;
+    /// The beats of a story.
+    Story story: Vec<WrittenBeat>, Required, Narration, Story, "story", Sentences("sentence {}");
+    /// The goal to reach or the claim to break in a run that the build searches for.
+    Find find: Text, Required, Narration, Story, "run to find", NoText;
+    /// The word before each outcome in the list of endings: `elected`.
+    Endings endings: Text, Required, Exploration, Picture, "endings", Whole("how runs end");
+    /// The answers that readers choose from before the story.
+    Guess guess: Vec<WrittenAnswer>, Expected, Narration, Story, "answers", Sentences("answer {}");
+    /// The buttons below the picture.
+    Buttons buttons: Vec<RawButton>, Required, Setup, Picture, "buttons", Sentences("button {}");
+    /// The registers in the table beside the picture.
+    Values values: Strings, Required, Setup, Picture, "table of values", NoText;
+    /// The register that readers may guess and then reveal: `proposer 1: phase`.
+    Reveal reveal: Text, Required, Exploration, Story, "register to reveal", NoText;
+    /// The labels of the lines that the scene leaves out.
+    Without without: Strings, Required, Setup, Protocol, "lines left out", NoText;
+    /// The labels of the lines that are `off` in the protocol and that the scene puts in.
+    With with: Strings, Required, Setup, Protocol, "lines put in", NoText;
+    /// The lines that readers may strike out or put in.
+    Switches switches: RawSwitches, Required, Exploration, Protocol, "switches", NoText;
+    /// Other values for the limits of the protocol.
+    Limits limits: Table<u32>, Required, Setup, Protocol, "limits", NoText;
+    /// The sizes of roles and the limits that readers may change, with the values on offer.
+    Numbers numbers: Table<Integers>, Required, Exploration, Protocol, "numbers", NoText;
+    /// The search budget: `states` and `orders`.
+    Budget budget: Table<u32>, Required, Setup, Protocol, "search budget", NoText;
+}
+
+/// A row of the schema.
+#[derive(Clone, Copy, Debug)]
+pub struct KeySpec {
+    /// The name in `scenes.toml`.
+    pub name: &'static str,
+    /// The TOML type of its value.
+    pub value_type: ValueType,
+    /// Whether it needs a protocol.
+    pub protocol: ProtocolUse,
+    /// Its purpose, which decides whether scenes that are derived from this one keep it.
+    pub purpose: Purpose,
+    /// The part of the editor that shows it.
+    pub group: Group,
+    /// Its label in the editor.
+    pub label: &'static str,
+    /// The strings in its value that readers see.
+    pub texts: ReaderTexts,
+}
+
+/// The TOML type of a value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ValueType {
+    /// A string.
+    String,
+    /// A list of strings.
+    Strings,
+    /// A list of strings, or `true` for all that there are.
+    StringsOrTrue,
+    /// A list of whole numbers.
+    Integers,
+    /// A table.
+    Table,
+    /// A list of tables.
+    Tables,
+}
+
+/// Whether a scene with a key must have a `protocol`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ProtocolUse {
+    /// The key is valid with and without one.
+    Optional,
+    /// Without one, the key is an error.
+    Required,
+    /// Without one, the key is ignored with a warning. Earlier versions accepted such scenes, so
+    /// they must still build. New keys are `Required`.
+    Expected,
+    /// With one, the key is an error: it is for still pictures.
+    Forbidden,
+}
+
+/// The purpose of a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    /// It says who takes part, how they look and what can happen.
+    Setup,
+    /// It narrates one run, or asks about that run.
+    Narration,
+    /// It dares readers to find a run themselves.
+    Challenge,
+    /// It offers other runs, other variants of the scene, or a hidden value.
+    Exploration,
+}
+
+/// The strings in the value of a key that readers see, with the editor's label for each. In a
+/// label, `{}` stands for the position of the item, from 1, or for the name of the entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReaderTexts {
+    /// None.
+    NoText,
+    /// The value itself.
+    Whole(&'static str),
+    /// The field with this name in a table.
+    Field(&'static str, &'static str),
+    /// Each item of a list.
+    Items(&'static str),
+    /// The field `say` of each table in a list.
+    Sentences(&'static str),
+    /// Every string under each entry of a table.
+    Entries(&'static str),
+}
+
+impl SceneKey {
+    /// Looks up a key by its name in `scenes.toml`.
+    pub fn from_name(name: &str) -> Option<SceneKey> {
+        SceneKey::ALL.iter().copied().find(|key| key.name() == name)
+    }
+
+    /// Returns the names of the keys that pass a test, in the order of the schema.
+    pub fn names_where(test: impl Fn(SceneKey) -> bool) -> Vec<&'static str> {
+        let keys = SceneKey::ALL.iter().copied().filter(|key| test(*key));
+        keys.map(SceneKey::name).collect()
+    }
+
+    /// Returns the name in `scenes.toml`.
+    pub const fn name(self) -> &'static str {
+        self.spec().name
+    }
+
+    /// Whether the key is part of the setup. No other key affects which states can be reached.
+    pub fn is_setup(self) -> bool {
+        self.spec().purpose == Purpose::Setup
+    }
+
+    /// Whether the key narrates a run or asks for one, so that another run would replace it.
+    pub fn describes_run(self) -> bool {
+        matches!(self.spec().purpose, Purpose::Narration | Purpose::Challenge)
+    }
+
+    /// Whether the key still applies after a reader has switched a line or changed a number. The
+    /// sentences of a story could then be false, but a dare is searched again.
+    pub fn applies_to_variants(self) -> bool {
+        matches!(self.spec().purpose, Purpose::Setup | Purpose::Challenge)
+    }
+
+    /// Returns the editor's label for the string at `path` inside the key's value, or `None` if
+    /// readers do not see that string. A path has field names and list indices from 0: for the key
+    /// `story`, `["0", "say"]` is "sentence 1".
+    pub fn text_label(self, path: &[&str]) -> Option<String> {
+        match (self.spec().texts, path) {
+            (ReaderTexts::Whole(label), []) => Some(label.to_string()),
+            (ReaderTexts::Field(field, label), [name]) if field == *name => Some(label.to_string()),
+            (ReaderTexts::Items(label), [index])
+            | (ReaderTexts::Sentences(label), [index, "say"]) => {
+                let position = index.parse::<usize>().ok()? + 1;
+                Some(label.replace("{}", &position.to_string()))
+            }
+            (ReaderTexts::Entries(label), [name, ..]) => Some(label.replace("{}", name)),
+            _ => None,
+        }
+    }
+}
+
+impl RawScene {
+    /// Returns a copy with only the keys that [apply to variants](SceneKey::applies_to_variants).
+    pub fn to_variant(&self) -> RawScene {
+        let mut variant = self.clone();
+        for key in SceneKey::ALL {
+            if !key.applies_to_variants() {
+                variant.remove(*key);
+            }
+        }
+        variant
+    }
+}
+
+type Text = Option<Placed<String>>;
+type Strings = Vec<Placed<String>>;
+type Integers = Vec<Placed<u32>>;
+/// The entries of a table whose keys the author chooses, in source order.
+type Table<T> = Vec<(Placed<String>, T)>;
+
+/// The value of `cast`.
+#[derive(Clone, Debug, Default)]
+pub(crate) enum RawCast {
+    /// The scene has no such key.
+    #[default]
+    Missing,
+    /// It is not a table, which has been reported.
+    Invalid,
+    /// The span of the table, and the number of actors of each role.
+    Roles(Place, Table<u32>),
+}
+
+/// The help for a scene without a usable cast.
+pub(crate) const CAST_HELP: &str = "say who takes part: `cast = { client = 1, server = 1 }`";
+
+/// The value of `cluster`.
+#[derive(Clone, Debug)]
+pub(crate) struct RawCluster {
+    /// The title of the box.
+    pub title: Text,
+    /// The roles in the box; empty for all.
+    pub roles: Strings,
+}
+
+/// An item of `buttons`.
+#[derive(Clone, Debug)]
+pub(crate) struct RawButton {
+    /// The text on the button, in Markdown.
+    pub say: Placed<String>,
+    /// The clicks that it stands for.
+    pub clicks: Strings,
+}
+
+/// The value of `switches`.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RawSwitches {
+    /// The span of `true`, if the scene asks for all lines that have a label.
+    pub all: Option<Place>,
+    /// Otherwise, the labels that it lists.
+    pub labels: Strings,
+}
+
+/// A type that a row of the schema can have. Its default stands for a missing key.
+trait KeyType: Default {
+    const TYPE: ValueType;
+
+    /// Takes the key `name` out of `keys`. Errors go to the reader of `keys`.
+    fn parse_key(keys: &mut Keys<'_>, name: &'static str) -> Self;
+}
+
+/// Implements [`KeyType`] for each row: the Rust type, the TOML type and the parser.
+macro_rules! key_types {
+    ($($type:ty, $value_type:ident, |$keys:ident, $name:ident| $parse:expr;)+) => {
+        $(impl KeyType for $type {
+            const TYPE: ValueType = ValueType::$value_type;
+
+            fn parse_key($keys: &mut Keys<'_>, $name: &'static str) -> Self {
+                $parse
+            }
+        })+
+    };
+}
+
+key_types! {
+    Text, String, |keys, name| keys.string(name);
+    Strings, Strings, |keys, name| keys.strings(name);
+    Option<Strings>, Strings, |keys, name| keys.has(name).then_some(keys.strings(name));
+    Integers, Integers, |keys, name| keys.integers(name);
+    Table<u32>, Table, |keys, name| parse_entries(keys, name, Keys::all_integers);
+    Table<Integers>, Table, |keys, name| parse_entries(keys, name, Keys::all_lists_of_integers);
+    Table<Placed<String>>, Table, |keys, name| parse_entries(keys, name, Keys::all_strings);
+    Option<Table<NamedStrings>>, Table,
+        |keys, name| keys.table(name).map(Keys::all_lists_or_tables);
+    RawCast, Table, |keys, name| parse_cast(keys, name);
+    Option<RawCluster>, Table, |keys, name| keys.table(name).map(parse_cluster);
+    RawSwitches, StringsOrTrue, |keys, name| parse_switches(keys, name);
+    Vec<WrittenBeat>, Tables, |keys, name| parse_tables(keys, name, parse_beat);
+    Vec<WrittenAnswer>, Tables, |keys, name| parse_tables(keys, name, answer::written);
+    Vec<RawButton>, Tables, |keys, name| parse_tables(keys, name, parse_button);
+}
+
+/// Parses the table at `name`, which may be missing.
+fn parse_entries<'a, T>(
+    keys: &mut Keys<'a>,
+    name: &'static str,
+    parse: fn(Keys<'a>) -> Table<T>,
+) -> Table<T> {
+    keys.table(name).map(parse).unwrap_or_default()
+}
+
+/// Parses the list of tables at `name`, and skips the invalid ones.
+fn parse_tables<T>(
+    keys: &mut Keys<'_>,
+    name: &'static str,
+    parse: fn(Keys<'_>) -> Option<T>,
+) -> Vec<T> {
+    keys.tables(name).into_iter().filter_map(parse).collect()
+}
+
+fn parse_cast(keys: &mut Keys<'_>, name: &'static str) -> RawCast {
+    // A missing cast is reported later, because the scene may inherit one. The key is still asked
+    // for, so that it is suggested for a typo.
+    if !keys.has(name) {
+        keys.ignore(name);
+        return RawCast::Missing;
+    }
+
+    match keys.table_with_help(name, CAST_HELP) {
+        Some(table) => RawCast::Roles(table.place().clone(), table.all_integers()),
+        None => RawCast::Invalid,
+    }
+}
+
+fn parse_cluster(mut keys: Keys<'_>) -> RawCluster {
+    let title = keys.string("title");
+    let roles = keys.strings("roles");
+    keys.finish();
+    RawCluster { title, roles }
+}
+
+fn parse_switches(keys: &mut Keys<'_>, name: &'static str) -> RawSwitches {
+    let (all, labels) = keys.true_or_strings(name);
+    RawSwitches { all, labels }
+}
+
+fn parse_beat(mut keys: Keys<'_>) -> Option<WrittenBeat> {
+    let reader = keys.reader;
+    let span = keys.place().clone();
+    let say = keys.string("say");
+    let does = keys.string_or_strings("do");
+    let until = keys.string_or_strings("until");
+    let look = keys.string_or_strings("look");
+    keys.finish();
+
+    if say.is_none() {
+        let help = "say what happens: `{ say = \"The client asks.\", do = \"client 1\" }`";
+        reader.mistake(&span, "this beat has no sentence", help);
+    }
+
+    Some(WrittenBeat {
+        say: say?,
+        does,
+        until,
+        look,
+    })
+}
+
+fn parse_button(mut keys: Keys<'_>) -> Option<RawButton> {
+    let reader = keys.reader;
+    let span = keys.place().clone();
+    let say = keys.string("say");
+    let clicks = keys.string_or_strings("do");
+    keys.finish();
+
+    match say {
+        Some(say) if !clicks.is_empty() => Some(RawButton { say, clicks }),
+        _ => {
+            let help = "write `{ say = \"Both ask\", do = [\"client 1\", \"client 2\"] }`";
+            let message = "a button needs a text and something to do";
+            reader.mistake(&span, message, help).none()
+        }
+    }
+}
