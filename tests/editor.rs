@@ -19,7 +19,7 @@ use std::process::{Child, ChildStdin, Stdio};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, channel};
 use std::time::{Duration, Instant};
 use synod::simulation::chance::Stream;
-use synod::workspace::ide::handlers::{OpenFile, answer};
+use synod::workspace::ide::code::{CodeRequest, respond};
 use tempfile::TempDir;
 use url::Url;
 
@@ -506,6 +506,60 @@ fn whatever_fits_is_offered() {
     println!("{:?}", editor.took);
 }
 
+#[test]
+fn a_request_that_makes_no_sense_gets_an_error() {
+    let mut editor = Editor::start("one-seat");
+    let unknown = editor.ask("textDocument/unknown", json!({}));
+    assert_eq!(
+        unknown,
+        Err("`textDocument/unknown` is not supported".into())
+    );
+
+    let document = json!({ "textDocument": { "uri": editor.uri("deck.toml") } });
+    let incomplete = editor.ask("textDocument/hover", document);
+    assert_eq!(incomplete, Err("missing field `position`".into()));
+}
+
+/// Sends a query as the code editor in a page does.
+fn ask_from_page(text: &str, query: &Value) -> Value {
+    let request = json!({ "file": "protocols/p.protocol", "text": text, "query": query });
+    let request: CodeRequest = serde_json::from_value(request).expect("it is a request");
+    let deck = crate::deck::inputs(b"title\tsubtitle\nA\tB\n", "");
+    json!(respond(&deck, &request))
+}
+
+#[test]
+fn the_editor_in_a_page_counts_offsets_like_javascript() {
+    let text = "# é🙂\nrole node\n    votes = 0\n    action vote\n        wehn votes = 0\n";
+
+    let response = ask_from_page(text, &json!("highlights"));
+    let highlights = &response["highlights"];
+    assert_eq!(
+        [&highlights[0], &highlights[2]],
+        [
+            &json!({ "from": 0, "to": 5, "class": "comment" }),
+            &json!({ "from": 11, "to": 15, "class": "type" })
+        ]
+    );
+
+    let response = ask_from_page(text, &json!("diagnostics"));
+    let diagnostic = &response["diagnostics"][0];
+    let fix = json!({ "from": 54, "to": 58, "insert": "when" });
+    assert_eq!(diagnostic["severity"], "error");
+    assert_eq!(diagnostic["fixes"], json!([fix]));
+
+    let response = ask_from_page(text, &json!({ "completions": 56 }));
+    let completions = response["completions"].as_array().expect("it is a list");
+    let when = json!({ "label": "when", "detail": "keyword", "change": fix });
+    assert!(completions.contains(&when), "{response:#}");
+
+    // Inside a surrogate pair, and beyond the end.
+    for offset in [4, 1000] {
+        let response = ask_from_page(text, &json!({ "completions": offset }));
+        assert!(response["completions"].is_array());
+    }
+}
+
 /// Servers that vote for everybody who asks.
 const ELECTION: &str = "role server
     state = follower or candidate or leader
@@ -589,20 +643,11 @@ fn nothing_that_somebody_types_stops_or_slows_the_server() {
         .ask_at("semanticTokens/full", PAXOS, 0)
         .expect("it answers");
     is_valid::<lsp::SemanticTokens>(&known);
-    let deck = crate::deck::inputs(b"", "");
-    let mut deck = deck;
-    deck.content
-        .files
-        .insert(PAXOS.to_string(), editor.texts[PAXOS].clone().into_bytes());
-    let asked = OpenFile {
-        deck: &deck,
-        file: PAXOS,
-        uri: &|path| path.to_string(),
-    };
-    let expected = answer("textDocument/semanticTokens/full", &Value::Null, &asked);
+    let typed = editor.texts[PAXOS].clone();
+    editor.open_text(PAXOS, &typed);
     assert_eq!(
-        Some(Ok(known)),
-        expected,
+        Ok(known),
+        editor.ask_at("semanticTokens/full", PAXOS, 0),
         "the server has another text than the editor"
     );
     editor.took.sort();

@@ -13,7 +13,7 @@ use crate::workspace::edit::shortest_path::{Wanted, way};
 use crate::workspace::edit::slides::{Kept, SlideChange, keep, listed, rearrange};
 use crate::workspace::edit::story::{self, Arranged, Moment, Recorded};
 use crate::workspace::edit::texts::{Text, texts};
-use crate::workspace::ide::code::{Asked, ask};
+use crate::workspace::ide::code::{self, CodeRequest};
 use crate::workspace::slice;
 use crate::workspace::starter::Lesson;
 use serde::Deserialize;
@@ -36,7 +36,7 @@ enum Request {
     /// A protocol.
     Code { file: String },
     /// What an editor of code asks about a protocol that is not saved yet.
-    Ask(Asked),
+    Ask(CodeRequest),
     /// Another text of a protocol.
     Save(Rewritten),
     /// What the values that somebody points at may mean.
@@ -121,7 +121,7 @@ impl Edits {
             Request::Texts { page } => return (self.texts(deck, &page), false),
             Request::Slides => return (self.slides(deck), false),
             Request::Code { file } => return (json!({ "code": text_of(deck, &file) }), false),
-            Request::Ask(asked) => return (ask(deck, &asked), false),
+            Request::Ask(request) => return (json!(code::respond(deck, &request)), false),
 
             Request::Undo => match self.undo(write, deck) {
                 Ok(place) => return (json!({ "undone": place, "undo": self.last() }), true),

@@ -11,49 +11,18 @@ import { autocompletion, completionKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { indentUnit } from "@codemirror/language";
 import { linter, lintKeymap } from "@codemirror/lint";
-import { RangeSetBuilder, StateEffect, StateField } from "@codemirror/state";
+import { StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, drawSelection, keymap, lineNumbers } from "@codemirror/view";
 
 /**
- * Asks the server: with a method of the Language Server Protocol, or without one for mistakes.
- * @typedef {(method: string, text: Text, params?: object) => Promise<any>} Ask
- *
- * @typedef {{ line: number, character: number }} Position as that protocol counts
- * @typedef {{ range: { start: Position, end: Position }, newText: string }} Edit
+ * Sends a query about a text to `src/workspace/ide/code.rs`. If it fails, the response has none of
+ * these keys.
+ * @typedef {(query: "highlights" | "diagnostics" | { completions: number }, text: Text) =>
+ *   Promise<any>} Ask
  */
 
-/** The kinds of coloured words, in the order in which the server numbers them. */
-const COLOURS = ["keyword", "string", "label", "type", "comment"];
 /** How long to wait for the next letter before asking, in milliseconds. */
 const PAUSE = 200;
-
-/** The place of a position in a text. @type {(text: Text, position: Position) => number} */
-function placeOf(text, { line, character }) {
-  const { from, to } = text.line(Math.min(line + 1, text.lines));
-  return Math.min(from + character, to);
-}
-
-/** @type {(text: Text, edit: Edit) => { from: number, to: number, insert: string }} */
-const changeOf = (text, { range, newText }) => ({
-  from: placeOf(text, range.start),
-  to: placeOf(text, range.end),
-  insert: newText,
-});
-
-/** Marks the coloured words of a text. @type {(text: Text, data: number[]) => DecorationSet} */
-function marked(text, data) {
-  /** @type {RangeSetBuilder<Decoration>} */
-  const marks = new RangeSetBuilder();
-  let [line, character] = [0, 0];
-  for (let at = 0; at < data.length; at += 5) {
-    const [lines, columns, length, colour] = data.slice(at, at + 4);
-    character = lines ? columns : character + columns;
-    line += lines;
-    const from = placeOf(text, { line, character });
-    marks.add(from, from + length, Decoration.mark({ class: COLOURS[colour] }));
-  }
-  return marks.finish();
-}
 
 /** Colours the words. Until the server has answered, they keep their colours. @param {Ask} ask */
 function colours(ask) {
@@ -69,10 +38,11 @@ function colours(ask) {
   /** @param {EditorView} view */
   const colour = async (view) => {
     const { doc } = view.state;
-    const { answer } = await ask("textDocument/semanticTokens/full", doc);
-    if (answer && view.state.doc.eq(doc)) {
-      view.dispatch({ effects: effect.of(marked(doc, answer.data)) });
-    }
+    const { highlights } = await ask("highlights", doc);
+    if (!highlights || !view.state.doc.eq(doc)) return;
+    const marks = highlights.map((/** @type {any} */ { from, to, class: name }) =>
+      Decoration.mark({ class: name }).range(from, to));
+    view.dispatch({ effects: effect.of(Decoration.set(marks)) });
   };
   const listener = EditorView.updateListener.of(({ docChanged, view }) => {
     if (docChanged) colour(view);
@@ -83,31 +53,30 @@ function colours(ask) {
 /** Completes names and keywords. @type {(ask: Ask) => Extension} */
 const completion = (ask) => autocompletion({
   override: [async (/** @type {CompletionContext} */ { state: { doc }, pos, explicit }) => {
-    const { number, from } = doc.lineAt(pos);
     const isWord = /[\w.@"]/.test(doc.sliceString(pos - 1, pos));
     if (!explicit && !isWord) return null;
-    const position = { line: number - 1, character: pos - from };
-    const { answer } = await ask("textDocument/completion", doc, { position });
-    if (!answer?.length) return null;
-    const options = answer.map((/** @type {any} */ { label, detail, textEdit }) =>
-      ({ label, detail, apply: textEdit.newText }));
+    const { completions } = await ask({ completions: pos }, doc);
+    if (!completions?.length) return null;
+    const options = completions.map((/** @type {any} */ { label, detail, change }) =>
+      ({ label, detail, apply: change.insert }));
     return /** @type {CompletionResult} */ (
-      { from: changeOf(doc, answer[0].textEdit).from, options, validFor: /^[\w-]*$/ });
+      { from: completions[0].change.from, options, validFor: /^[\w-]*$/ });
   }],
 });
 
 /** Shows mistakes, and offers what to write instead. @type {(ask: Ask) => Extension} */
 const mistakes = (ask) => linter(async ({ state: { doc } }) => {
-  const found = (await ask("", doc)).mistakes || [];
-  return found.map((/** @type {any} */ { range, severity, message, data }) => {
-    const { from, to } = changeOf(doc, { range, newText: "" });
-    const actions = data.fixes.map((/** @type {Edit} */ fix) => ({
-      name: `Write “${fix.newText.trim()}”`,
-      apply: (/** @type {EditorView} */ view) =>
-        view.dispatch({ changes: changeOf(view.state.doc, fix) }),
+  const { diagnostics = [] } = await ask("diagnostics", doc);
+  return diagnostics.map((/** @type {any} */ { fixes, ...diagnostic }) => {
+    const actions = fixes.map((/** @type {any} */ fix) => ({
+      name: `Write “${fix.insert.trim()}”`,
+      // The text may have changed since the response, and the diagnostic has moved with it.
+      apply: (/** @type {EditorView} */ view, /** @type {number} */ from) => {
+        const shift = from - diagnostic.from;
+        view.dispatch({ changes: { ...fix, from: fix.from + shift, to: fix.to + shift } });
+      },
     }));
-    return /** @type {Diagnostic} */ (
-      { from, to, severity: severity === 1 ? "error" : "warning", message, actions });
+    return /** @type {Diagnostic} */ ({ ...diagnostic, actions });
   });
 }, { delay: PAUSE });
 

@@ -38,9 +38,8 @@ export function editProtocol(live, desk, file, listing) {
     offer.remove();
     const { openCode } = await import(`${new URL(".code.js", live.server)}`);
     before = (await desk.ask({ do: "code", file })).code || "";
-    /** @type {(method: string, text: object, params?: object) => Promise<object>} */
-    const ask = (method, text, params = {}) =>
-      desk.ask({ do: "ask", file, text: `${text}`, method, params });
+    /** @type {import("./code.js").Ask} */
+    const ask = (query, text) => desk.ask({ do: "ask", file, text: `${text}`, query });
     listing.hidden = true;
     root.append(make("div", {}, button("Save", save), " Ctrl+S"));
     code = openCode(root, before, Number(stored(CURSOR)) || 0, ask, save);

@@ -4,14 +4,13 @@
 use crate::cli::arguments::Options;
 use crate::cli::files;
 use crate::cli::lsp::open::OpenFiles;
+use crate::cli::lsp::to_lsp::{diagnostics_by_uri, diagnostics_notification};
 use crate::cli::watch::search::{Built, Rebuilding};
 use crate::diagnostic::Diagnostics;
 use crate::protocol;
 use crate::site::{Extras, Inputs};
-use crate::workspace::ide::diagnostics::by_file;
 use crate::workspace::slice::text;
-use lsp_server::{Message, Notification};
-use serde_json::json;
+use lsp_server::Message;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
@@ -182,7 +181,7 @@ impl CheckedDeck {
 
     /// Tells the editor what is wrong in each file, and what no longer is.
     fn publish(&mut self, folder: &Path, open: &OpenFiles, editor: &impl Fn(Message)) {
-        let mut files = by_file(&self.diagnostics, &|path| open.uri(path));
+        let mut files = diagnostics_by_uri(&self.diagnostics, open);
         // A file about which there is nothing more to say must hear that, too.
         let told = std::mem::take(&mut self.told).into_iter();
         for uri in told.chain(open.uris(folder)) {
@@ -193,9 +192,7 @@ impl CheckedDeck {
             if !diagnostics.is_empty() {
                 self.told.insert(uri.clone());
             }
-            let params = json!({ "uri": uri, "diagnostics": diagnostics });
-            let method = "textDocument/publishDiagnostics".to_string();
-            editor(Notification { method, params }.into());
+            editor(diagnostics_notification(uri, diagnostics).into());
         }
     }
 }

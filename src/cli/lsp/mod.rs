@@ -1,35 +1,38 @@
-//! A language server: an editor says what its user types, and gets mistakes and answers.
+//! A language server: turns what somebody types in an editor into diagnostics and responses.
 //!
-//! Answers come from this thread, and mistakes from another one ([`check`]), so nobody waits for a
-//! build or a search.
+//! Responses come from this thread, and diagnostics from another one ([`check`]), so nobody waits
+//! for a build or a search.
 
+mod capabilities;
 mod check;
+mod handlers;
+mod lines;
 mod open;
+mod to_lsp;
 
 use crate::cli::Failure;
 use crate::cli::arguments::Options;
+use crate::cli::lsp::capabilities::{can_watch_files, server_capabilities, watch_files_request};
 use crate::cli::lsp::check::Checker;
-use crate::cli::lsp::open::{DeckFile, OpenFiles};
-use crate::workspace::ide::handlers::{OpenFile, RENAME, abilities, answer, watchers};
-use lsp_server::{Connection, ErrorCode, Message, Request, Response};
-use serde_json::Value;
-use std::panic::{AssertUnwindSafe, catch_unwind};
+use crate::cli::lsp::handlers::Snapshot;
+use crate::cli::lsp::open::OpenFiles;
+use gen_lsp_types::{InitializeParams, LspRequestMethod};
+use lsp_server::{Connection, Message, Request};
 
-/// Serves an editor on standard input and output until it says goodbye.
+/// Serves an editor on standard input and output until it shuts the server down.
 pub fn serve(options: &Options) -> Result<(), Failure> {
     let (client, _) = Connection::stdio();
-    let Ok(params) = client.initialize(abilities()) else {
+    let capabilities = serde_json::to_value(server_capabilities()).expect("all keys are strings");
+    let Ok(params) = client.initialize(capabilities) else {
         return Ok(());
     };
 
     // Editors only report what changes on the disk, such as a table that a spreadsheet saves, if
     // the server asks for it.
-    let reports = &params["capabilities"]["workspace"]["didChangeWatchedFiles"];
-    let reports = reports["dynamicRegistration"] == true;
+    let params = serde_json::from_value::<InitializeParams>(params);
+    let reports = params.is_ok_and(|params| can_watch_files(&params.capabilities));
     if reports {
-        let id = "changes on the disk".to_string().into();
-        let request = Request::new(id, "client/registerCapability".to_string(), watchers());
-        let _ = client.sender.send(request.into());
+        let _ = client.sender.send(watch_files_request().into());
     }
 
     let (mut files, sender) = (OpenFiles::default(), client.sender.clone());
@@ -41,23 +44,11 @@ pub fn serve(options: &Options) -> Result<(), Failure> {
                 if client.handle_shutdown(&request).unwrap_or(true) {
                     break;
                 }
-                // While a name is sought everywhere, its user goes on typing.
-                let is_slow = request.method == RENAME;
-                let (options, files, sender) =
-                    (options.clone(), files.clone(), client.sender.clone());
-
-                let reply = move || {
-                    let _ = sender.send(respond(&options, &files, request).into());
-                };
-
-                if is_slow {
-                    drop(std::thread::spawn(reply));
-                } else {
-                    reply();
-                }
+                let (options, files) = (options.clone(), files.clone());
+                send_response(&client, Snapshot { options, files }, request);
             }
             Message::Notification(notification) => {
-                for deck in files.follow(&notification.method, &notification.params) {
+                for deck in files.apply_notification(notification) {
                     checker.check(&deck, &files);
                 }
             }
@@ -67,43 +58,15 @@ pub fn serve(options: &Options) -> Result<(), Failure> {
     Ok(())
 }
 
-fn respond(
-    options: &Options,
-    files: &OpenFiles,
-    Request { id, method, params }: Request,
-) -> Response {
-    let file = params["textDocument"]["uri"]
-        .as_str()
-        .and_then(DeckFile::at);
-    let deck = file
-        .as_ref()
-        .and_then(|file| files.deck(options, &file.deck).ok());
-    let (Some(DeckFile { name, .. }), Some(deck)) = (file, deck) else {
-        return Response::new_ok(id, Value::Null);
-    };
+fn send_response(client: &Connection, snapshot: Snapshot, request: Request) {
+    // A rename reads the whole deck several times, while its user goes on typing.
+    let is_slow = request.method == LspRequestMethod::TextDocumentRename.as_str();
+    let sender = client.sender.clone();
+    let reply = move || drop(sender.send(snapshot.respond(request).into()));
 
-    let uri = |path: &str| files.uri(path);
-    let about = OpenFile {
-        deck: &deck,
-        file: &name,
-        uri: &uri,
-    };
-
-    // Whatever goes wrong with one question, the next one may have an answer.
-    let answered = catch_unwind(AssertUnwindSafe(|| answer(&method, &params, &about)));
-    let failed =
-        |code: ErrorCode, reason: String| Response::new_err(id.clone(), code as i32, reason);
-
-    match answered {
-        Ok(Some(Ok(value))) => Response::new_ok(id, value),
-        Ok(Some(Err(reason))) => failed(ErrorCode::RequestFailed, reason),
-        Ok(None) => failed(
-            ErrorCode::MethodNotFound,
-            format!("`{method}` is not supported"),
-        ),
-        Err(_) => failed(
-            ErrorCode::InternalError,
-            "this question has no answer".to_string(),
-        ),
+    if is_slow {
+        std::thread::spawn(reply);
+    } else {
+        reply();
     }
 }

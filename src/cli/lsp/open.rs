@@ -2,11 +2,12 @@
 //! to.
 
 use crate::cli::arguments::Options;
+use crate::cli::lsp::lines::byte_range;
 use crate::cli::{Failure, files};
 use crate::site::Inputs;
-use crate::workspace::ide::position::Span;
-use serde::Deserialize;
-use serde_json::Value;
+use gen_lsp_types::{self as lsp, LspNotificationMethod as Method};
+use lsp_server::Notification;
+use serde_json::{Value, from_value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -43,6 +44,10 @@ impl DeckFile {
             name,
         })
     }
+
+    fn path(&self) -> PathBuf {
+        self.deck.join(&self.name)
+    }
 }
 
 /// A text as it is in the editor.
@@ -52,46 +57,73 @@ struct OpenFile {
     text: String,
 }
 
+impl OpenFile {
+    fn apply_change(&mut self, change: lsp::TextDocumentContentChangeEvent) {
+        use lsp::TextDocumentContentChangeEvent as Change;
+        match change {
+            Change::TextDocumentContentChangePartial(change) => {
+                let range = byte_range(&self.text, change.range);
+                let text = with_line_feeds(&change.text);
+                self.text.replace_range(range, &text);
+            }
+            Change::TextDocumentContentChangeWholeDocument(change) => {
+                self.text = with_line_feeds(&change.text);
+            }
+        }
+    }
+}
+
 /// All files that are open.
 #[derive(Clone, Debug, Default)]
 pub struct OpenFiles(Arc<BTreeMap<PathBuf, OpenFile>>);
 
 impl OpenFiles {
-    /// Takes note of a notification. Returns the decks that may have changed.
-    pub fn follow(&mut self, method: &str, params: &Value) -> BTreeSet<PathBuf> {
-        if method == "workspace/didChangeWatchedFiles" {
+    /// Applies a notification from the editor. Returns the folders of the decks that may have changed.
+    pub fn apply_notification(&mut self, notification: Notification) -> BTreeSet<PathBuf> {
+        let method = Method::from(notification.method.as_str());
+        if method == Method::WorkspaceDidChangeWatchedFiles {
+            // Templates lie outside the folder of a deck, so any open deck may be affected.
             let files = self.0.values().filter_map(|file| DeckFile::at(&file.uri));
             return files.map(|file| file.deck).collect();
         }
-        self.follow_file(method, params).into_iter().collect()
+        let deck = self.apply_document_event(method, notification.params);
+        deck.into_iter().collect()
     }
 
-    fn follow_file(&mut self, method: &str, params: &Value) -> Option<PathBuf> {
-        let document = &params["textDocument"];
-        let uri = document["uri"].as_str()?;
-        let DeckFile { deck, name } = DeckFile::at(uri)?;
-        let (open, path) = (Arc::make_mut(&mut self.0), deck.join(name));
-
+    /// Returns the folder of the document's deck, or `None` if the notification is ignored.
+    fn apply_document_event(&mut self, method: Method<'_>, params: Value) -> Option<PathBuf> {
+        let open = Arc::make_mut(&mut self.0);
         match method {
-            "textDocument/didOpen" => {
-                let (uri, text) = (uri.to_string(), with_line_feeds(document["text"].as_str()?));
-                open.insert(path, OpenFile { uri, text });
+            Method::TextDocumentDidOpen => {
+                let params: lsp::DidOpenTextDocumentParams = from_value(params).ok()?;
+                let lsp::TextDocumentItem { uri, text, .. } = params.text_document;
+                let file = DeckFile::at(uri.as_ref())?;
+                let (uri, text) = (uri.to_string(), with_line_feeds(&text));
+                open.insert(file.path(), OpenFile { uri, text });
+                Some(file.deck)
             }
-            "textDocument/didChange" => {
-                let file = open.get_mut(&path)?;
-                for change in params["contentChanges"].as_array()? {
-                    let new = with_line_feeds(change["text"].as_str()?);
-                    match Span::deserialize(&change["range"]) {
-                        Ok(span) => file.text.replace_range(span.range(&file.text), &new),
-                        Err(_) => file.text = new,
-                    }
+            Method::TextDocumentDidChange => {
+                let params: lsp::DidChangeTextDocumentParams = from_value(params).ok()?;
+                let uri = params.text_document.text_document_identifier.uri;
+                let file = DeckFile::at(uri.as_ref())?;
+                let open_file = open.get_mut(&file.path())?;
+                for change in params.content_changes {
+                    open_file.apply_change(change);
                 }
+                Some(file.deck)
             }
-            "textDocument/didClose" => drop(open.remove(&path)),
-            "textDocument/didSave" => {}
-            _ => return None,
+            Method::TextDocumentDidClose => {
+                let params: lsp::DidCloseTextDocumentParams = from_value(params).ok()?;
+                let file = DeckFile::at(params.text_document.uri.as_ref())?;
+                open.remove(&file.path());
+                Some(file.deck)
+            }
+            Method::TextDocumentDidSave => {
+                let params: lsp::DidSaveTextDocumentParams = from_value(params).ok()?;
+                Some(DeckFile::at(params.text_document.uri.as_ref())?.deck)
+            }
+            _ => None,
         }
-        Some(deck)
     }
 
     /// The texts of a deck: those in the editor, and those on the disk.

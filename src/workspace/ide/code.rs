@@ -1,50 +1,219 @@
-//! Answers what a page asks while somebody types a protocol there: the same questions as those of
-//! any other editor, about a text that is not saved yet.
+//! Turns the requests of the code editor in a page into responses, for a text that is not saved yet.
+//!
+//! The editor is `web/edit/code.js`. Offsets on the wire count UTF-16 units from the start of the
+//! text, as JavaScript does.
 
-use crate::diagnostic::Diagnostics;
+use crate::diagnostic::{Diagnostics, Severity, Source};
+use crate::protocol::words::Colour;
 use crate::site::{self, Inputs};
 use crate::verify::Searches;
-use crate::workspace::ide::diagnostics::by_file;
-use crate::workspace::ide::handlers::{OpenFile, answer};
-use serde::Deserialize;
-use serde_json::{Value, json};
-use std::ops::ControlFlow;
+use crate::workspace::ide::TextEdit;
+use crate::workspace::ide::complete::{Completion, complete};
+use crate::workspace::ide::diagnostics::{EditorDiagnostic, group_by_file};
+use crate::workspace::ide::highlight::highlight;
+use crate::workspace::slice::text;
+use serde::{Deserialize, Serialize};
+use std::ops::{ControlFlow, Range};
+use std::sync::Arc;
 
-/// A question about a file.
+/// A request from the code editor.
 #[derive(Debug, Deserialize)]
-pub struct Asked {
-    /// The file.
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct CodeRequest {
+    /// The name of the file in the deck.
     pub file: String,
-    /// Its text as it is on the page.
+    /// Its text in the editor.
     pub text: String,
-    /// The method of the Language Server Protocol; empty to ask for mistakes.
-    pub method: String,
-    /// Its parameters.
-    pub params: Value,
+    /// The information that the editor needs.
+    pub query: CodeQuery,
 }
 
-/// Answers a question.
-pub fn ask(deck: &Inputs, asked: &Asked) -> Value {
+/// The information that the code editor can request.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum CodeQuery {
+    /// The coloured ranges.
+    Highlights,
+    /// The completions at this offset.
+    Completions(usize),
+    /// The errors and warnings in the file.
+    Diagnostics,
+}
+
+/// The response to the query of the same name.
+#[derive(Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum CodeResponse {
+    /// The coloured ranges, in order.
+    Highlights(Vec<CodeHighlight>),
+    /// Everything that fits at the offset.
+    Completions(Vec<CodeCompletion>),
+    /// The errors and warnings in the file.
+    Diagnostics(Vec<CodeDiagnostic>),
+}
+
+/// A coloured range.
+#[derive(Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct CodeHighlight {
+    /// Its start.
+    pub from: usize,
+    /// Its end.
+    pub to: usize,
+    /// The CSS class that colours it.
+    pub class: &'static str,
+}
+
+/// Something that can be written at the cursor.
+#[derive(Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct CodeCompletion {
+    /// Its entry in the list.
+    pub label: String,
+    /// Its kind, such as `register`; may be empty.
+    pub detail: &'static str,
+    /// The change that writes it.
+    pub change: CodeChange,
+}
+
+/// An error or a warning.
+#[derive(Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct CodeDiagnostic {
+    /// The start of the text to underline.
+    pub from: usize,
+    /// Its end.
+    pub to: usize,
+    /// Whether it stops the build.
+    pub severity: CodeSeverity,
+    /// The message with its help.
+    pub message: String,
+    /// Alternative changes, each of which fixes it.
+    pub fixes: Vec<CodeChange>,
+}
+
+/// Whether a diagnostic stops the build.
+#[derive(Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum CodeSeverity {
+    /// It does.
+    Error,
+    /// It does not.
+    Warning,
+}
+
+/// A change of the text, in the form that CodeMirror applies.
+#[derive(Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct CodeChange {
+    /// The start of the text to replace.
+    pub from: usize,
+    /// Its end.
+    pub to: usize,
+    /// The replacement.
+    pub insert: String,
+}
+
+/// Answers a request as if the deck had the text from the editor.
+pub fn respond(deck: &Inputs, request: &CodeRequest) -> CodeResponse {
+    let CodeRequest { file, query, .. } = request;
     let mut deck = Inputs {
         searches: Searches::Later,
         ..deck.clone()
     };
-    let text = asked.text.clone().into_bytes();
-    deck.content.files.insert(asked.file.clone(), text);
-    let uri = |path: &str| path.to_string();
+    let bytes = request.text.clone().into_bytes();
+    deck.content.files.insert(file.clone(), bytes);
+    let source = text(&deck, file).expect("the file has just been inserted");
+    let offsets = Utf16Offsets::new(&source.text);
 
-    if asked.method.is_empty() {
-        let mut mistakes = Diagnostics::new();
-        site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut mistakes);
-        let path = format!("{}/{}", deck.content.name, asked.file);
-        return json!({ "mistakes": by_file(&mistakes, &uri).remove(&path) });
+    match *query {
+        CodeQuery::Highlights => CodeResponse::Highlights(code_highlights(&source, &offsets)),
+        CodeQuery::Completions(offset) => {
+            let completions = complete(&deck, file, offsets.to_bytes(offset)).into_iter();
+            let completions = completions.map(|completion| code_completion(completion, &offsets));
+            CodeResponse::Completions(completions.collect())
+        }
+        CodeQuery::Diagnostics => {
+            let mut diagnostics = Diagnostics::new();
+            site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
+            diagnostics.retain(|diagnostic| diagnostic.place.source.path == source.path);
+
+            let mut files = group_by_file(&diagnostics, |found| code_diagnostic(found, &offsets));
+            CodeResponse::Diagnostics(files.remove(&source.path).unwrap_or_default())
+        }
+    }
+}
+
+fn code_highlights(source: &Arc<Source>, offsets: &Utf16Offsets) -> Vec<CodeHighlight> {
+    let highlights = highlight(source).into_iter().map(|(range, colour)| {
+        let (from, to) = offsets.to_utf16(&range);
+        let class = match colour {
+            Colour::Keyword => "keyword",
+            Colour::Text => "string",
+            Colour::Label => "label",
+            Colour::Role => "type",
+            Colour::Comment => "comment",
+        };
+        CodeHighlight { from, to, class }
+    });
+    highlights.collect()
+}
+
+fn code_completion(completion: Completion, offsets: &Utf16Offsets) -> CodeCompletion {
+    CodeCompletion {
+        label: completion.label,
+        detail: completion.kind,
+        change: code_change(completion.edit, offsets),
+    }
+}
+
+fn code_diagnostic(diagnostic: EditorDiagnostic, offsets: &Utf16Offsets) -> CodeDiagnostic {
+    let (from, to) = offsets.to_utf16(&diagnostic.span.range);
+    let fixes = diagnostic.fixes.into_iter();
+    CodeDiagnostic {
+        from,
+        to,
+        severity: match diagnostic.severity {
+            Severity::Mistake => CodeSeverity::Error,
+            Severity::Warning => CodeSeverity::Warning,
+        },
+        message: diagnostic.message,
+        fixes: fixes.map(|fix| code_change(fix, offsets)).collect(),
+    }
+}
+
+fn code_change((span, insert): TextEdit, offsets: &Utf16Offsets) -> CodeChange {
+    let (from, to) = offsets.to_utf16(&span.range);
+    CodeChange { from, to, insert }
+}
+
+/// For each byte of a text and for its end, the number of UTF-16 units before that character.
+struct Utf16Offsets(Vec<usize>);
+
+impl Utf16Offsets {
+    fn new(text: &str) -> Utf16Offsets {
+        let mut offsets = Vec::with_capacity(text.len() + 1);
+        let mut units = 0;
+        for letter in text.chars() {
+            offsets.resize(offsets.len() + letter.len_utf8(), units);
+            units += letter.len_utf16();
+        }
+        offsets.push(units);
+        Utf16Offsets(offsets)
     }
 
-    let about = OpenFile {
-        deck: &deck,
-        file: &asked.file,
-        uri: &uri,
-    };
-    let answer = answer(&asked.method, &asked.params, &about);
-    json!({ "answer": answer.and_then(Result::ok) })
+    /// Converts a range of bytes. An offset beyond the text is its end.
+    fn to_utf16(&self, bytes: &Range<usize>) -> (usize, usize) {
+        let convert = |byte: usize| self.0[byte.min(self.0.len() - 1)];
+        (convert(bytes.start), convert(bytes.end))
+    }
+
+    /// Converts an offset to the first character boundary at or after it, or to the end of the text.
+    fn to_bytes(&self, utf16_offset: usize) -> usize {
+        let byte = self.0.partition_point(|units| *units < utf16_offset);
+        byte.min(self.0.len() - 1)
+    }
 }

@@ -4,7 +4,7 @@
 //! mistake lists everything that would be right. A line of a protocol can rarely be read before it
 //! is complete, so there we offer the names that its place can see.
 
-use crate::diagnostic::{Diagnostics, Place, Source};
+use crate::diagnostic::{Diagnostics, Source};
 use crate::protocol;
 use crate::protocol::analysis::names::FUNCTIONS;
 use crate::protocol::analysis::uses::Use;
@@ -13,6 +13,7 @@ use crate::protocol::token::{Token, tokens};
 use crate::protocol::tree::STATEMENTS;
 use crate::protocol::words::{AT_MARGIN, KEYWORDS, PLAIN};
 use crate::site::{self, Inputs};
+use crate::workspace::ide::TextEdit;
 use crate::workspace::ide::position::word;
 use crate::workspace::slice::{block, near, text};
 use std::collections::BTreeMap;
@@ -26,10 +27,8 @@ pub struct Completion {
     pub label: String,
     /// What it is, such as `register`; may be empty.
     pub kind: &'static str,
-    /// The text that it replaces.
-    pub place: Place,
-    /// The text to write.
-    pub text: String,
+    /// The edit that writes it.
+    pub edit: TextEdit,
 }
 
 /// Everything that fits at `at`.
@@ -74,8 +73,7 @@ fn in_table(deck: &Inputs, file: &str, source: &Arc<Source>, at: usize) -> Vec<C
             all.extend(instead.known.iter().map(|name| Completion {
                 label: name.clone(),
                 kind: "",
-                place: place.clone(),
-                text: format!("{open}{name}{end}"),
+                edit: (place.clone(), format!("{open}{name}{end}")),
             }));
         }
 
@@ -135,10 +133,9 @@ fn in_protocol(source: &Arc<Source>, at: usize) -> Vec<Completion> {
     let place = source.place(range);
     all.into_iter()
         .map(|(label, kind)| Completion {
-            text: label.clone(),
+            edit: (place.clone(), label.clone()),
             label,
             kind,
-            place: place.clone(),
         })
         .collect()
 }

@@ -1,76 +1,77 @@
-//! Turns diagnostics into those of the Language Server Protocol, and the advice in them into quick
-//! fixes.
+//! Turns the diagnostics of a build into those that editors show, with quick fixes.
 
 use crate::diagnostic::help::Instead;
 use crate::diagnostic::report::DRAWN_MAX;
-use crate::diagnostic::{Diagnostic, Severity};
-use crate::workspace::ide::position::span;
-use serde_json::{Value, json};
+use crate::diagnostic::{Diagnostic, Place, Severity};
+use crate::workspace::ide::TextEdit;
 use std::collections::BTreeMap;
 
-/// The maximum number of names that are offered instead of one that is not similar to any.
+/// The maximum number of names that are offered for a word that is not similar to any of them.
 const OFFERED_MAX: usize = 8;
 
-/// The diagnostics of each file. `uri` turns the path of a source into its address.
-pub fn by_file(
+/// A diagnostic as an editor shows it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EditorDiagnostic {
+    /// Whether it is an error or a warning.
+    pub severity: Severity,
+    /// The text to underline.
+    pub span: Place,
+    /// The message, the label and the help, each on its own line.
+    pub message: String,
+    /// Related spans, each with its label.
+    pub related: Vec<(Place, String)>,
+    /// Alternative edits, each of which fixes it.
+    pub fixes: Vec<TextEdit>,
+}
+
+impl EditorDiagnostic {
+    fn new(diagnostic: &Diagnostic) -> EditorDiagnostic {
+        // An editor shows no cells of a spreadsheet, so the message has to name them.
+        let message = match diagnostic.place.cell() {
+            Some(cell) => format!("{}: {}", cell.name(), diagnostic.message),
+            None => diagnostic.message.clone(),
+        };
+        let help = diagnostic.help.as_deref().unwrap_or_default();
+        let mut lines = vec![message.as_str(), diagnostic.label.as_str(), help];
+        lines.retain(|line| !line.is_empty());
+
+        EditorDiagnostic {
+            severity: diagnostic.severity,
+            span: diagnostic.place.clone(),
+            message: lines.join("\n"),
+            related: diagnostic.also.clone(),
+            fixes: quick_fixes(diagnostic),
+        }
+    }
+}
+
+/// Converts diagnostics for an editor, and groups them by the path of their source.
+///
+/// Those that look the same to the editor appear once, and a file gets at most as many as a terminal
+/// would show.
+pub fn group_by_file<T: PartialEq>(
     diagnostics: &[Diagnostic],
-    uri: &dyn Fn(&str) -> String,
-) -> BTreeMap<String, Vec<Value>> {
-    let mut files: BTreeMap<String, Vec<Value>> = BTreeMap::new();
+    mut convert: impl FnMut(EditorDiagnostic) -> T,
+) -> BTreeMap<String, Vec<T>> {
+    let mut files: BTreeMap<String, Vec<T>> = BTreeMap::new();
     for diagnostic in diagnostics {
-        let these = files.entry(uri(&diagnostic.place.source.path)).or_default();
-        if these.len() == DRAWN_MAX {
+        let path = diagnostic.place.source.path.clone();
+        let in_file = files.entry(path).or_default();
+        if in_file.len() == DRAWN_MAX {
             continue;
         }
-        let one = written(diagnostic, uri);
-        if !these.contains(&one) {
-            these.push(one);
+
+        let converted = convert(EditorDiagnostic::new(diagnostic));
+        if !in_file.contains(&converted) {
+            in_file.push(converted);
         }
     }
     files
 }
 
-fn written(diagnostic: &Diagnostic, uri: &dyn Fn(&str) -> String) -> Value {
-    let Diagnostic {
-        severity,
-        message,
-        place,
-        label,
-        also,
-        help,
-        ..
-    } = diagnostic;
-
-    // An editor shows no cells of a spreadsheet, so the message has to name them.
-    let message = match place.cell() {
-        Some(cell) => format!("{}: {message}", cell.name()),
-        None => message.clone(),
-    };
-    let said: Vec<&str> = [message.as_str(), label, help.as_deref().unwrap_or_default()]
-        .into_iter()
-        .filter(|part| !part.is_empty())
-        .collect();
-
-    let also = also.iter().map(|(place, label)| {
-        json!({
-            "location": { "uri": uri(&place.source.path), "range": span(place) },
-            "message": label,
-        })
-    });
-
-    json!({
-        "range": span(place),
-        "severity": if *severity == Severity::Mistake { 1 } else { 2 },
-        "source": "synod",
-        "message": said.join("\n"),
-        "relatedInformation": also.collect::<Vec<Value>>(),
-        "data": { "fixes": fixes(diagnostic) },
-    })
-}
-
-/// The edits that follow the advice, if a word is all that has to change. No editor of texts can
-/// change a spreadsheet.
-fn fixes(diagnostic: &Diagnostic) -> Vec<Value> {
+/// Returns an edit for each word that the help suggests.
+fn quick_fixes(diagnostic: &Diagnostic) -> Vec<TextEdit> {
+    // A text editor cannot change a spreadsheet.
     if diagnostic.place.cell().is_some() {
         return Vec::new();
     }
@@ -79,50 +80,25 @@ fn fixes(diagnostic: &Diagnostic) -> Vec<Value> {
         return Vec::new();
     };
 
-    let place = &diagnostic.place;
-    let Some(at) = place.source.text[place.range.clone()].find(of.as_str()) else {
+    // The span may cover more than the wrong word, such as the quotes around it.
+    let Place { source, range } = &diagnostic.place;
+    let Some(offset) = source.text[range.clone()].find(of.as_str()) else {
         return Vec::new();
     };
-
-    let start = place.range.start + at;
-    let range = span(&place.source.place(start..start + of.len()));
+    let start = range.start + offset;
+    let word = source.place(start..start + of.len());
 
     offered(meant.as_ref(), known)
         .iter()
-        .map(|text| json!({ "range": range, "newText": text }))
+        .map(|text| (word.clone(), text.clone()))
         .collect()
 }
 
-/// The words that can be written with a click: the one that was probably meant, or a few names.
-pub fn offered<'i>(meant: Option<&'i String>, known: &'i [String]) -> &'i [String] {
-    match meant {
-        Some(meant) => std::slice::from_ref(meant),
+/// Returns the words that a click can insert: the closest match, or else all names if they are few.
+pub fn offered<'i>(closest: Option<&'i String>, known: &'i [String]) -> &'i [String] {
+    match closest {
+        Some(closest) => std::slice::from_ref(closest),
         None if known.len() <= OFFERED_MAX => known,
         None => &[],
     }
-}
-
-/// The quick fixes for diagnostics that the editor gives back.
-pub fn actions(diagnostics: &Value, uri: &str) -> Vec<Value> {
-    let mut actions = Vec::new();
-    for diagnostic in diagnostics.as_array().into_iter().flatten() {
-        let fixes = diagnostic["data"]["fixes"]
-            .as_array()
-            .map_or(&[][..], Vec::as_slice);
-        for fix in fixes {
-            let title = match fix["newText"].as_str().map(str::trim) {
-                Some("") | None => "Remove it".to_string(),
-                Some(text) => format!("Write `{text}`"),
-            };
-
-            actions.push(json!({
-                "title": title,
-                "kind": "quickfix",
-                "diagnostics": [diagnostic],
-                "isPreferred": fixes.len() == 1,
-                "edit": { "changes": { uri: [fix] } },
-            }));
-        }
-    }
-    actions
 }

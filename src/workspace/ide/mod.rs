@@ -1,10 +1,25 @@
-//! Answers the requests of code editors: completion, hover, references and renaming.
+//! Turns a position in a file of a deck into what code editors show there: completions, hover
+//! texts, references, renames, highlights and quick fixes.
+//!
+//! There is no second description of the files here. The completions in a table are what a build
+//! would suggest instead of an unknown word ([`complete`]), and a new name belongs wherever a build
+//! misses the old one ([`rename`]).
+//!
+//! Positions are byte offsets, and nothing here knows the Language Server Protocol: `cli::lsp`
+//! converts the results for editors, and [`code`] for the editor in a page. That keeps the
+//! protocol's many types out of the studio's WebAssembly.
 
 pub mod code;
-pub(crate) mod complete;
+pub mod complete;
 pub mod diagnostics;
-pub mod handlers;
-pub(crate) mod hover_docs;
-pub mod position;
-pub(crate) mod rename;
-pub(crate) mod symbols;
+pub mod highlight;
+pub mod hover;
+mod hover_docs;
+mod position;
+pub mod rename;
+pub mod symbols;
+
+use crate::diagnostic::Place;
+
+/// A span, and the text that replaces it.
+pub type TextEdit = (Place, String);

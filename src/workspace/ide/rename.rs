@@ -9,6 +9,7 @@ use crate::protocol;
 use crate::protocol::analysis::names::{former_plural, plural};
 use crate::site::{self, Inputs};
 use crate::verify::Searches;
+use crate::workspace::ide::TextEdit;
 use crate::workspace::ide::position::word;
 use crate::workspace::ide::symbols::{Thing, things};
 use crate::workspace::slice::{only, text};
@@ -23,24 +24,45 @@ const FILES: [&str; 4] = ["scenes.toml", "slides.tsv", "slides.csv", "deck.toml"
 /// An old name and the new one.
 type Pair = (String, String);
 
+/// A name that can be renamed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RenameTarget {
+    /// The word at the cursor.
+    pub span: Place,
+    /// The name as it is declared, which editors offer for editing.
+    pub name: String,
+}
+
+/// Returns the name at an offset, if it can be renamed.
+pub fn rename_target(deck: &Inputs, file: &str, offset: usize) -> Option<RenameTarget> {
+    let source = text(deck, file)?;
+    let symbol = things(deck, file, offset).into_iter().next()?;
+
+    // Outside a protocol, the symbol's own range is in another file.
+    let range = if file.ends_with(".protocol") {
+        symbol.asked.range.clone()
+    } else {
+        word(&source.text, offset, true)
+    };
+    Some(RenameTarget {
+        span: source.place(range),
+        name: symbol.name().to_string(),
+    })
+}
+
 /// The places of the old name at `at`, each with the new name.
 ///
 /// # Errors
 ///
 /// The reason why it cannot have this name.
-pub fn rename(
-    deck: &Inputs,
-    file: &str,
-    at: usize,
-    new: &str,
-) -> Result<Vec<(Place, String)>, String> {
+pub fn rename(deck: &Inputs, file: &str, at: usize, new: &str) -> Result<Vec<TextEdit>, String> {
     let thing = things(deck, file, at)
         .into_iter()
         .next()
         .ok_or("nothing in a protocol has this name")?;
     let pairs = pairs(&thing, new);
 
-    let mut edits: Vec<(Place, String)> = Vec::new();
+    let mut edits: Vec<TextEdit> = Vec::new();
     for place in thing.places() {
         let written = &place.source.text[place.range.clone()];
         if let Some((_, new)) = pairs.iter().find(|(old, _)| old == written) {
@@ -82,7 +104,7 @@ fn said(mistake: &Diagnostic) -> String {
 }
 
 /// A text after these edits, which are in its order.
-fn replaced(source: &Source, edits: &[(Place, String)]) -> Arc<Source> {
+fn replaced(source: &Source, edits: &[TextEdit]) -> Arc<Source> {
     let mut text = String::new();
     let mut at = 0;
     for (place, new) in edits {
@@ -127,7 +149,7 @@ impl Draft {
     }
 
     /// The names that have been replaced so far.
-    fn edits(&self) -> Vec<(Place, String)> {
+    fn edits(&self) -> Vec<TextEdit> {
         let done = self.names.iter().filter(|(.., done)| *done);
         done.map(|(range, new, _)| (self.source.place(range.clone()), new.clone()))
             .collect()
@@ -175,7 +197,7 @@ impl Draft {
 }
 
 /// The places outside the protocol in which a build misses the old names.
-fn elsewhere(deck: &Inputs, renamed: &Source, pairs: &[Pair]) -> Vec<(Place, String)> {
+fn elsewhere(deck: &Inputs, renamed: &Source, pairs: &[Pair]) -> Vec<TextEdit> {
     let mut drafts: Vec<Draft> = FILES
         .iter()
         .filter_map(|file| Draft::new(deck, file, pairs))

@@ -1,0 +1,189 @@
+//! Turns a request of the Language Server Protocol into its response.
+
+use crate::cli::arguments::Options;
+use crate::cli::lsp::lines::byte_offset;
+use crate::cli::lsp::open::{DeckFile, OpenFiles};
+use crate::cli::lsp::to_lsp::{Converter, code_actions, semantic_tokens};
+use crate::site::Inputs;
+use crate::workspace::ide::complete::complete;
+use crate::workspace::ide::highlight::highlight;
+use crate::workspace::ide::hover::hover;
+use crate::workspace::ide::rename::{rename, rename_target};
+use crate::workspace::ide::symbols::{definitions, places};
+use crate::workspace::slice::text;
+use gen_lsp_types::{self as lsp, LspRequestMethod as Method};
+use line_index::LineIndex;
+use lsp_server::{ErrorCode, Request, Response};
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+/// The reason why a request has no result.
+type RequestError = (ErrorCode, String);
+
+/// The state of the server when a request arrived. It is cheap to make, and another thread can own
+/// it.
+pub struct Snapshot {
+    /// The options of the command.
+    pub options: Options,
+    /// The files in the editor.
+    pub files: OpenFiles,
+}
+
+/// A position in a file of a deck, which has the texts from the editor.
+struct Cursor {
+    deck: Inputs,
+    file: String,
+    offset: usize,
+}
+
+impl Snapshot {
+    /// Answers a request. One about a file that belongs to no deck has the result `null`.
+    pub fn respond(&self, Request { id, method, params }: Request) -> Response {
+        // Whatever goes wrong with one request, the next one may succeed.
+        let result = catch_unwind(AssertUnwindSafe(|| self.dispatch(&method, params)));
+        let result = result.unwrap_or_else(|_| {
+            let message = "this question has no answer".to_string();
+            Err((ErrorCode::InternalError, message))
+        });
+
+        match result {
+            Ok(value) => Response::new_ok(id, value),
+            Err((code, message)) => Response::new_err(id, code as i32, message),
+        }
+    }
+
+    fn dispatch(&self, method: &str, params: Value) -> Result<Value, RequestError> {
+        match Method::from(method) {
+            Method::TextDocumentCompletion => to_json(self.completions(&parse_params(params)?)),
+            Method::TextDocumentHover => to_json(self.hover(&parse_params(params)?)),
+            Method::TextDocumentDefinition => to_json(self.definitions(&parse_params(params)?)),
+            Method::TextDocumentReferences => to_json(self.references(&parse_params(params)?)),
+            Method::TextDocumentDocumentHighlight => {
+                to_json(self.occurrences(&parse_params(params)?))
+            }
+            Method::TextDocumentPrepareRename => {
+                to_json(self.prepare_rename(&parse_params(params)?))
+            }
+            Method::TextDocumentRename => to_json(self.rename(&parse_params(params)?)?),
+            Method::TextDocumentCodeAction => to_json(quick_fixes(&parse_params(params)?)),
+            Method::TextDocumentSemanticTokensFull => {
+                to_json(self.semantic_tokens(&parse_params(params)?))
+            }
+            _ => {
+                let message = format!("`{method}` is not supported");
+                Err((ErrorCode::MethodNotFound, message))
+            }
+        }
+    }
+
+    fn completions(
+        &self,
+        params: &lsp::TextDocumentPositionParams,
+    ) -> Option<Vec<lsp::CompletionItem>> {
+        let Cursor { deck, file, offset } = self.load_cursor(params)?;
+        let mut converter = Converter::new(&self.files);
+        let completions = complete(&deck, &file, offset).into_iter();
+        let items = completions.map(|completion| converter.completion_item(completion));
+        Some(items.collect())
+    }
+
+    fn hover(&self, params: &lsp::TextDocumentPositionParams) -> Option<lsp::Hover> {
+        let Cursor { deck, file, offset } = self.load_cursor(params)?;
+        Some(Converter::new(&self.files).hover(hover(&deck, &file, offset)?))
+    }
+
+    fn definitions(&self, params: &lsp::TextDocumentPositionParams) -> Option<Vec<lsp::Location>> {
+        let Cursor { deck, file, offset } = self.load_cursor(params)?;
+        Some(Converter::new(&self.files).locations(&definitions(&deck, &file, offset)))
+    }
+
+    fn references(&self, params: &lsp::TextDocumentPositionParams) -> Option<Vec<lsp::Location>> {
+        let Cursor { deck, file, offset } = self.load_cursor(params)?;
+        Some(Converter::new(&self.files).locations(&places(&deck, &file, offset)))
+    }
+
+    fn occurrences(
+        &self,
+        params: &lsp::TextDocumentPositionParams,
+    ) -> Option<Vec<lsp::DocumentHighlight>> {
+        let Cursor { deck, file, offset } = self.load_cursor(params)?;
+        // References are always in a protocol, and a highlight cannot be in another file.
+        if !file.ends_with(".protocol") {
+            return Some(Vec::new());
+        }
+
+        let mut converter = Converter::new(&self.files);
+        let spans = places(&deck, &file, offset);
+        let highlights = spans.iter().map(|span| lsp::DocumentHighlight {
+            range: converter.range(span),
+            kind: None,
+        });
+        Some(highlights.collect())
+    }
+
+    fn prepare_rename(
+        &self,
+        params: &lsp::TextDocumentPositionParams,
+    ) -> Option<lsp::PrepareRenamePlaceholder> {
+        let Cursor { deck, file, offset } = self.load_cursor(params)?;
+        let target = rename_target(&deck, &file, offset)?;
+        Some(lsp::PrepareRenamePlaceholder {
+            range: Converter::new(&self.files).range(&target.span),
+            placeholder: target.name,
+        })
+    }
+
+    fn rename(
+        &self,
+        params: &lsp::RenameParams,
+    ) -> Result<Option<lsp::WorkspaceEdit>, RequestError> {
+        let position = &params.text_document_position_params;
+        let Some(Cursor { deck, file, offset }) = self.load_cursor(position) else {
+            return Ok(None);
+        };
+        let edits = rename(&deck, &file, offset, &params.new_name)
+            .map_err(|message| (ErrorCode::RequestFailed, message))?;
+        Ok(Some(Converter::new(&self.files).workspace_edit(edits)))
+    }
+
+    fn semantic_tokens(&self, params: &lsp::SemanticTokensParams) -> Option<lsp::SemanticTokens> {
+        let (deck, file) = self.load_deck(&params.text_document.uri)?;
+        let protocol = text(&deck, &file).filter(|_| file.ends_with(".protocol"));
+        let tokens = protocol.map(|source| semantic_tokens(&source.text, &highlight(&source)));
+        Some(lsp::SemanticTokens {
+            result_id: None,
+            data: tokens.unwrap_or_default(),
+        })
+    }
+
+    fn load_cursor(&self, params: &lsp::TextDocumentPositionParams) -> Option<Cursor> {
+        let (deck, file) = self.load_deck(&params.text_document.uri)?;
+        let offset = text(&deck, &file).map_or(0, |source| {
+            byte_offset(&source.text, &LineIndex::new(&source.text), params.position)
+        });
+        Some(Cursor { deck, file, offset })
+    }
+
+    /// Returns the deck that a file belongs to, and the name of the file in it.
+    fn load_deck(&self, uri: &lsp::Uri) -> Option<(Inputs, String)> {
+        let file = DeckFile::at(uri.as_ref())?;
+        let deck = self.files.deck(&self.options, &file.deck).ok()?;
+        Some((deck, file.name))
+    }
+}
+
+fn quick_fixes(params: &lsp::CodeActionParams) -> Vec<lsp::CodeAction> {
+    let diagnostics = params.context.diagnostics.iter();
+    diagnostics
+        .flat_map(|diagnostic| code_actions(diagnostic, &params.text_document.uri))
+        .collect()
+}
+
+fn parse_params<P: DeserializeOwned>(params: Value) -> Result<P, RequestError> {
+    serde_json::from_value(params).map_err(|error| (ErrorCode::InvalidParams, error.to_string()))
+}
+
+fn to_json(result: impl serde::Serialize) -> Result<Value, RequestError> {
+    serde_json::to_value(result).map_err(|error| (ErrorCode::InternalError, error.to_string()))
+}
