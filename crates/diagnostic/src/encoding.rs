@@ -1,11 +1,14 @@
-//! Turns the bytes of a file into text and back, and finds text that another program has misread.
+//! Decodes and encodes text files, and detects mojibake.
+//!
+//! A file is UTF-16 if it starts with the byte order mark `FF FE` (little-endian, which Excel
+//! writes for "Unicode Text") or `FE FF` (big-endian). Anything else is UTF-8, with or without the
+//! mark `EF BB BF`.
 
 use crate::Part;
 use std::borrow::Cow;
 use std::ops::Range;
 
-/// Turns the bytes of a file into text, and says whether all of them are text. A file in UTF-16
-/// begins with a byte order mark; Excel writes such files.
+/// Decodes a file, dropping its byte order mark. Also returns whether all bytes were valid.
 pub fn decoded(bytes: &[u8]) -> (String, bool) {
     match bytes {
         [0xFF, 0xFE, text @ ..] => from_utf16(text, u16::from_le_bytes),
@@ -22,11 +25,13 @@ fn from_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> (String, bool) {
     let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
     match String::from_utf16(&units) {
         Ok(text) if rest.is_empty() => (text, true),
+        // A trailing odd byte leaves no trace in `units`, but the caller needs a `U+FFFD` to point
+        // at.
         _ => (String::from_utf16_lossy(&units) + "\u{FFFD}", false),
     }
 }
 
-/// A text in which every line ends with a line feed.
+/// Converts `\r\n` and `\r` to `\n`.
 pub fn with_line_feeds(text: String) -> String {
     if text.contains('\r') {
         text.replace("\r\n", "\n").replace('\r', "\n")
@@ -35,7 +40,7 @@ pub fn with_line_feeds(text: String) -> String {
     }
 }
 
-/// The bytes of a file that consists of these parts; see [`crate::Source::composed`].
+/// Builds a file from segments of the old one and new text; see [`crate::Source::assemble`].
 pub fn composed(bytes: &[u8], parts: &[Part<'_>]) -> Option<Vec<u8>> {
     let (written, true) = decoded(bytes) else {
         return None;
@@ -47,7 +52,8 @@ pub fn composed(bytes: &[u8], parts: &[Part<'_>]) -> Option<Vec<u8>> {
         _ => "\n",
     };
 
-    // The ranges refer to a text in which each `\r\n` is one character shorter.
+    // The ranges refer to normalized text, in which each `\r\n` is one byte shorter. To map an
+    // offset back, add the number of `\r\n` before it.
     let pairs: Vec<usize> = written
         .match_indices("\r\n")
         .enumerate()
@@ -72,8 +78,8 @@ pub fn composed(bytes: &[u8], parts: &[Part<'_>]) -> Option<Vec<u8>> {
     Some(encoded(&text, bytes))
 }
 
-/// Adds a part to a text. If one line ends with `\r` and the next one with `\n`, and nothing stands
-/// between them any more, they would become a single line end.
+/// Appends a segment. In a file with mixed line endings, a `\r` and a `\n` may end up next to each
+/// other; an extra `\n` keeps them two line endings instead of one.
 fn add(text: &mut String, part: &str) {
     if text.ends_with('\r') && part.starts_with('\n') {
         text.push('\n');
@@ -81,7 +87,7 @@ fn add(text: &mut String, part: &str) {
     text.push_str(part);
 }
 
-/// The bytes of a text in the encoding of a file.
+/// Encodes `text` with the encoding and byte order mark of `original`.
 fn encoded(text: &str, file: &[u8]) -> Vec<u8> {
     let marked = || "\u{feff}".encode_utf16().chain(text.encode_utf16());
     match file {
@@ -92,8 +98,8 @@ fn encoded(text: &str, file: &[u8]) -> Vec<u8> {
     }
 }
 
-/// The characters that programs on Windows and on a Mac take the bytes from 128 on for, unless they
-/// know that a file is UTF-8.
+/// The characters for bytes 128 to 255 in Windows-1252 and in Mac OS Roman. Programs on those
+/// systems fall back on these code pages if they do not know that a file is UTF-8.
 const MISREAD: [&str; 2] = [
     "\
      €\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ\u{a0}¡¢£¤¥¦§¨©ª«¬\
@@ -104,8 +110,8 @@ const MISREAD: [&str; 2] = [
      ÀÃÕŒœ–—“”‘’÷◊ÿŸ⁄€‹›ﬁﬂ‡·‚„‰ÂÊÁËÈÍÎÏÌÓÔ\u{f8ff}ÒÚÛÙıˆ˜¯˘˙˚¸˝˛ˇ",
 ];
 
-/// The first letters that a program has misread and saved like that, such as `â†’`, and what they
-/// were before: `→`.
+/// Finds the first mojibake: UTF-8 that a program decoded with a legacy code page and saved again.
+/// Returns its range and the original text, such as `→` for `â†’`.
 pub fn garbled(text: &str) -> Option<(Range<usize>, String)> {
     for part in text.split(['\n', '\t']) {
         let Some(start) = part.find(|letter: char| !letter.is_ascii()) else {
@@ -116,7 +122,8 @@ pub fn garbled(text: &str) -> Option<(Range<usize>, String)> {
             .find(|letter: char| letter.is_ascii())
             .unwrap_or(letters.len());
 
-        // The whole part must make sense, and not just its first letters.
+        // The whole cell or line must be valid UTF-8 under the code page. Text that people write
+        // rarely is.
         let meant = MISREAD
             .iter()
             .find(|all| as_utf8(part, all).is_some_and(|whole| !is_chance(&whole)));
@@ -128,14 +135,16 @@ pub fn garbled(text: &str) -> Option<(Range<usize>, String)> {
     None
 }
 
-/// Whether a text may make sense by chance only, as `É…` would mean `Ʌ`: it has one or two letters
-/// that are neither Latin ones with accents nor signs such as quotation marks and arrows.
+/// Returns whether a repair is probably a coincidence, as when `É…` decodes to `Ʌ`. That is assumed
+/// if it has just one or two characters outside Latin-1 and the blocks of punctuation and symbols
+/// (U+2000 to U+2BFF): real text in another script has more.
 fn is_chance(meant: &str) -> bool {
     let foreign = |letter: &char| !matches!(letter, '\0'..='ÿ' | '\u{2000}'..='\u{2BFF}');
     (1..3).contains(&meant.chars().filter(foreign).count())
 }
 
-/// What a text was if its letters are those in `all`, and their bytes are UTF-8.
+/// Encodes `text` with `code_page` and decodes the bytes as UTF-8. Returns `None` if either step
+/// fails.
 fn as_utf8(text: &str, all: &str) -> Option<String> {
     let bytes = text.chars().map(|letter| {
         if letter.is_ascii() {
@@ -170,7 +179,7 @@ mod tests {
             (b"\xFF\xFEa\0\n\0", 0..1, "\u{e9}", b"\xFF\xFE\xE9\0\n\0"),
             (b"\xFE\xFF\0a", 1..1, "b", b"\xFE\xFF\0a\0b"),
             (b"", 0..0, "a\n", b"a\n"),
-            // Two line ends stay two.
+            // The `\r` and the `\n` must not merge into one line ending.
             (b"a\rb\nc", 2..3, "", b"a\r\n\nc"),
         ] {
             let edited = Source::replaced(file, &[(at, new)]);
@@ -187,7 +196,7 @@ mod tests {
         }
     }
 
-    /// The next of some numbers that look random, below `bound`.
+    /// Returns a pseudo-random number below `bound`, from a linear congruential generator.
     fn next(seed: &mut u64, bound: usize) -> usize {
         *seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (*seed >> 33) as usize % bound
@@ -214,7 +223,7 @@ mod tests {
             let text = |file: &[u8]| Source::read("a", file, &mut Vec::new()).text.clone();
             let before = text(&file);
 
-            // The first line stays, because it says how the others end.
+            // The first line is not edited, because new text takes its line ending from there.
             let mut cuts = [0; 4].map(|_| before.floor_char_boundary(6 + next(seed, before.len())));
             cuts.sort_unstable();
             let new = [random_text(seed, &["\n"]), random_text(seed, &["\n"])];

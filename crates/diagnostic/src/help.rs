@@ -1,30 +1,30 @@
-//! Advice on how to fix a problem: a sentence and, where that is enough, the word to write instead.
+//! The help text of a diagnostic, with an optional replacement that editors offer as a quick fix.
 
 use std::fmt;
 use std::ops::Deref;
 
-/// How to fix a problem.
+/// A hint on how to fix a problem.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Help {
-    /// The advice, for people.
+    /// The text after `help:`.
     pub text: String,
-    /// If replacing a word is all there is to do: that word. Editors offer to do it.
+    /// The quick fix, if replacing one word solves the problem.
     pub instead: Option<Instead>,
 }
 
-/// A word at the place of a problem, and what could stand there instead.
+/// A wrong word within the span of a diagnostic, and its possible replacements.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Instead {
-    /// The word as written.
+    /// The word to replace.
     pub of: String,
-    /// What was probably meant.
+    /// The most likely replacement, if there is one.
     pub meant: Option<String>,
-    /// Everything that could stand there, if that is a list of names.
+    /// All names that are valid here. Empty if the word is not a name from a list.
     pub known: Vec<String>,
 }
 
 impl Help {
-    /// Adds the text that replaces `word` in the place of the problem.
+    /// Suggests replacing `word`, within the diagnostic's span, with `replacement`.
     pub fn instead(mut self, word: &str, write: impl Into<String>) -> Help {
         self.instead = Some(Instead {
             of: word.to_string(),

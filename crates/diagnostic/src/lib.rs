@@ -1,8 +1,8 @@
-//! Turns "this is wrong, here" into a message that points at a place in an input.
+//! Errors and warnings about input files, with the source spans that they point at.
 //!
-//! Everything that reads input adds its diagnostics to one list and continues, so that an author
-//! sees all mistakes at once. Nothing is printed here: [`report::render`] returns text, and the
-//! `cli` module prints it.
+//! Every parser adds its diagnostics to one list and continues, so that an author sees all errors
+//! at once. Nothing is printed here: [`report::render`] returns text, and the `cli` module prints
+//! it.
 
 mod encoding;
 pub mod help;
@@ -16,41 +16,41 @@ use std::borrow::Cow;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// An input file as its author knows it: its path as typed, and its text.
+/// The decoded text of an input file.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Source {
-    /// Where the text came from, as shown in messages.
+    /// The path as the author typed it, for messages.
     pub path: String,
-    /// The whole text, without a byte order mark.
+    /// The text, without a byte order mark. After [`Source::from_bytes`], line endings are `\n`.
     pub text: String,
-    /// The cells of a spreadsheet, in the order of the text, each of which begins on a new line.
-    /// Empty for a text file.
+    /// For a spreadsheet, its cells in row-major order. `text` then holds the text of each cell,
+    /// followed by a line feed. Empty for a text file.
     pub cells: Vec<SheetCell>,
 }
 
-/// A part of a text file that is written again.
+/// A piece of a new version of a text file; see [`Source::assemble`].
 #[derive(Clone, Debug)]
 pub enum Part<'a> {
-    /// A range of its text, with the bytes that it has.
+    /// A range of the old text, copied byte for byte.
     Old(Range<usize>),
-    /// The same for all of it from here on.
+    /// The old text from this offset to its end, copied byte for byte.
     Rest(usize),
-    /// Another text.
+    /// New text.
     New(&'a str),
 }
 
 /// A cell of a spreadsheet.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SheetCell {
-    /// Where its text begins.
+    /// The offset of its text in [`Source::text`].
     pub start: usize,
     /// Its row, from 0.
     pub row: u32,
     /// Its column, from 0.
     pub column: u32,
-    /// The number behind its text, if there is one: 0.5 for `50%`.
+    /// The stored number, if it has one: `0.5` for a cell that displays `50%`.
     pub number: Option<String>,
-    /// What its author has to know about it.
+    /// A warning to report if the cell is in a column that is read.
     pub note: Option<Note>,
     /// Whether its row is hidden.
     pub is_row_hidden: bool,
@@ -58,7 +58,7 @@ pub struct SheetCell {
     pub is_column_hidden: bool,
 }
 
-/// Says that a text is not what its author sees in a spreadsheet.
+/// A warning that a cell will not look on the slide as it does in the spreadsheet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
     /// The problem, as in a [`Diagnostic`].
@@ -68,10 +68,11 @@ pub struct Note {
 }
 
 impl SheetCell {
-    /// Its name in the spreadsheet: `B7`.
+    /// Returns the cell's address in A1 notation, such as `B7`.
     pub fn name(&self) -> String {
         let mut column = self.column + 1;
 
+        // Column letters are base 26 without a zero digit (Z is followed by AA), hence the `- 1`.
         let mut letters = Vec::new();
         while column > 0 {
             letters.insert(0, char::from(b'A' + ((column - 1) % 26) as u8));
@@ -82,7 +83,7 @@ impl SheetCell {
     }
 }
 
-/// A range of a source's text.
+/// A byte range in a source.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
     /// The text that the offsets refer to.
@@ -100,41 +101,41 @@ pub enum Severity {
     Warning,
 }
 
-/// A message for the author about an input.
+/// An error or a warning about an input file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnostic {
     /// Whether it stops the build.
     pub severity: Severity,
     /// The problem: lower case, no full stop, names in backticks.
     pub message: String,
-    /// The place of the problem. A message about a whole file points at its start.
+    /// The primary span. A message about a whole file points at its start.
     pub place: Place,
     /// A short text next to the caret.
     pub label: String,
-    /// Related places, each with its own label.
+    /// Secondary spans, each with its own label.
     pub also: Vec<(Place, String)>,
     /// How to fix it.
     pub help: Option<Help>,
-    /// A scene that shows it, as `scenes.toml` would have it.
+    /// A scene that reproduces the problem, as TOML for `scenes.toml`.
     pub scene: Option<String>,
 }
 
-/// The diagnostics so far, in no particular order.
+/// A list of diagnostics, in no particular order.
 pub type Diagnostics = Vec<Diagnostic>;
 
-/// The number of diagnostics after which we stop reading, because each takes more memory than the
-/// mistake itself.
+/// Parsers stop after this many diagnostics, because each takes far more memory than the input that
+/// caused it.
 const DIAGNOSTICS_MAX: usize = 10_000;
 /// The maximum number of characters that a message quotes from a word.
 const QUOTED_MAX: usize = 100;
 
-/// Whether there are so many diagnostics that the rest need not be read.
+/// Returns whether there are so many diagnostics that parsing should stop.
 pub fn is_enough(diagnostics: &[Diagnostic]) -> bool {
     diagnostics.len() >= DIAGNOSTICS_MAX
 }
 
 impl Source {
-    /// A text file.
+    /// Creates a source from text that is already decoded.
     pub fn new(path: impl Into<String>, text: impl Into<String>) -> Arc<Source> {
         Arc::new(Source {
             path: path.into(),
@@ -143,8 +144,9 @@ impl Source {
         })
     }
 
-    /// Reads bytes as text, in which every line ends with a line feed. Characters that cannot be
-    /// read become `U+FFFD`. They are reported as one mistake, and so are control characters.
+    /// Decodes a UTF-8 or UTF-16 file and normalizes its line endings to `\n`.
+    ///
+    /// Invalid bytes become `U+FFFD` and are reported as a single error, as are control characters.
     pub fn read(path: &str, bytes: &[u8], diagnostics: &mut Diagnostics) -> Arc<Source> {
         let (text, is_whole) = encoding::decoded(bytes);
         let text = encoding::with_line_feeds(text);
@@ -172,12 +174,12 @@ impl Source {
         source
     }
 
-    /// The bytes of a text file in which other texts stand at these ranges of its `text`, as
-    /// [`Source::read`] returns it. The ranges are in their order and do not overlap.
+    /// Applies `edits` to a text file and returns its new bytes. The ranges refer to the text that
+    /// [`Source::from_bytes`] returns; they must be sorted and must not overlap.
     ///
-    /// Everything else keeps its bytes: the encoding, a byte order mark, and line ends. Those in
-    /// the new texts are written like the first one of the file. `None` if the bytes are not text,
-    /// or if a range is not in it.
+    /// Everything else keeps its bytes, including the encoding, the byte order mark and line
+    /// endings. New text uses the file's first line ending. Returns `None` if the file cannot be
+    /// decoded or a range is invalid.
     pub fn replaced(bytes: &[u8], edits: &[(Range<usize>, &str)]) -> Option<Vec<u8>> {
         let mut parts = Vec::new();
         let mut next = 0;
@@ -190,12 +192,13 @@ impl Source {
         Source::composed(bytes, &parts)
     }
 
-    /// The same for a text file that consists of these parts, in any order.
+    /// Builds a new version of a text file from `segments`. Like [`Source::apply_edits`], but it
+    /// can also reorder the old text.
     pub fn composed(bytes: &[u8], parts: &[Part<'_>]) -> Option<Vec<u8>> {
         encoding::composed(bytes, parts)
     }
 
-    /// Reports letters that a program has misread, and control characters, which are invisible.
+    /// Reports mojibake and control characters.
     pub fn check(self: &Arc<Self>, diagnostics: &mut Diagnostics) {
         if let Some((range, meant)) = encoding::garbled(&self.text) {
             let is = short(&self.text[range.clone()]).into_owned();
@@ -209,7 +212,7 @@ impl Source {
         self.find(is_control, no_text, diagnostics);
     }
 
-    /// Reports the first character that `is_wrong`, and how many more there are.
+    /// Reports the first character that matches `is_invalid`, with a count of the others.
     fn find(
         self: &Arc<Self>,
         is_wrong: impl Fn(char) -> bool,
@@ -232,7 +235,7 @@ impl Source {
         }
     }
 
-    /// The place of `range`, in bytes, in this source.
+    /// Returns the span of a byte range in this source.
     pub fn place(self: &Arc<Self>, range: Range<usize>) -> Place {
         Place {
             source: self.clone(),
@@ -242,14 +245,14 @@ impl Source {
 }
 
 impl Place {
-    /// The cell of a spreadsheet that it is in.
+    /// Returns the spreadsheet cell in which the span starts, or `None` in a text file.
     pub fn cell(&self) -> Option<&SheetCell> {
         let cells = &self.source.cells;
         let after = cells.partition_point(|cell| cell.start <= self.range.start);
         cells.get(after.checked_sub(1)?)
     }
 
-    /// The line and column of the start, both counted from 1. Columns count characters.
+    /// Returns the line and column of the start, both 1-based. Columns count characters.
     pub fn line_and_column(&self) -> (usize, usize) {
         let before = &self.source.text[..self.range.start];
         let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
@@ -259,7 +262,7 @@ impl Place {
 }
 
 impl Diagnostic {
-    /// A diagnostic that stops the build.
+    /// Creates a diagnostic that stops the build.
     pub fn mistake(place: Place, message: impl Into<String>) -> Diagnostic {
         Diagnostic {
             severity: Severity::Mistake,
@@ -272,7 +275,7 @@ impl Diagnostic {
         }
     }
 
-    /// A diagnostic that does not stop the build.
+    /// Creates a diagnostic that does not stop the build.
     pub fn warning(place: Place, message: impl Into<String>) -> Diagnostic {
         Diagnostic {
             severity: Severity::Warning,
@@ -286,39 +289,39 @@ impl Diagnostic {
         self
     }
 
-    /// Adds advice on how to fix the problem.
+    /// Adds a hint on how to fix the problem.
     pub fn help(mut self, help: impl Into<Help>) -> Diagnostic {
         self.help = Some(help.into());
         self
     }
 
-    /// Adds a related place.
+    /// Adds a secondary span with its label.
     pub fn also(mut self, place: Place, label: impl Into<String>) -> Diagnostic {
         self.also.push((place, label.into()));
         self
     }
 }
 
-/// Whether this is a control character other than a tab or the end of a line.
+/// Returns whether `ch` is a control character other than a tab or a line ending.
 pub fn is_control(letter: char) -> bool {
     letter.is_control() && !matches!(letter, '\t' | '\n' | '\r')
 }
 
-/// A mistake about a control character.
+/// Creates the error for a control character in a text.
 pub fn no_text(place: Place, letter: char) -> Diagnostic {
     let code = u32::from(letter);
     let message = format!("this text contains a control character, U+{code:04X}");
     Diagnostic::mistake(place, message).help("remove it, or write a space")
 }
 
-/// Whether any of these diagnostics stops the build.
+/// Returns whether any of these diagnostics stops the build.
 pub fn any_mistake(diagnostics: &[Diagnostic]) -> bool {
     diagnostics
         .iter()
         .any(|diagnostic| diagnostic.severity == Severity::Mistake)
 }
 
-/// A word as quoted in messages, shortened if it is very long.
+/// Truncates a very long word, so that a message can quote it.
 pub fn short(word: &str) -> Cow<'_, str> {
     match word.char_indices().nth(QUOTED_MAX) {
         Some((end, _)) => Cow::Owned(format!("{}…", &word[..end])),
@@ -326,21 +329,21 @@ pub fn short(word: &str) -> Cow<'_, str> {
     }
 }
 
-/// The word with its article: `a proposer`, `an acceptor`.
+/// Prefixes `word` with its indefinite article: `a proposer`, `an acceptor`.
 pub fn with_article(word: &str) -> String {
     let is_vowel = word.starts_with(['a', 'e', 'i', 'o', 'u']);
     let article = if is_vowel { "an" } else { "a" };
     format!("{article} {word}")
 }
 
-/// A number with its noun, in the singular or the plural: `1 slide`, `1,000 slides`.
+/// Formats a number with its noun in the singular or the plural: `1 slide`, `1,000 slides`.
 pub fn counted(number: impl TryInto<u64>, noun: &str) -> String {
     let number = number.try_into().unwrap_or(u64::MAX);
     let ending = if number == 1 { "" } else { "s" };
     format!("{} {noun}{ending}", grouped(number))
 }
 
-/// Writes a number with commas between groups of three digits.
+/// Formats a number with commas as thousands separators.
 pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();

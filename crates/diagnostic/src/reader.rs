@@ -1,4 +1,4 @@
-//! Holds a text while it is read, and collects its mistakes, so that reporting one takes a line.
+//! Pairs a source with the diagnostics found in it, so that a parser can report one in a line.
 
 use crate::help::Help;
 use crate::{Diagnostic, Diagnostics, Place, Source, is_enough};
@@ -6,28 +6,30 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// A text that is being read. Everything that reads it can report mistakes through it.
+/// A source that is being parsed, and a sink for its diagnostics.
+///
+/// Reporting only needs `&self`, so nested parsers and closures can share one reader.
 pub struct Reader {
-    /// The text.
+    /// The source that is being parsed.
     pub source: Arc<Source>,
     diagnostics: RefCell<Diagnostics>,
 }
 
-/// Something that cannot be read, which has been reported already.
+/// Marks a failure whose diagnostic has already been reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unreadable;
 
-/// What has been read.
+/// The result of a parser that reports its errors to a [`Reader`].
 pub type Read<T> = Result<T, Unreadable>;
 
 impl Unreadable {
-    /// The result of reading it, where that is an [`Option`].
+    /// Returns `None`, so that a function that returns an [`Option`] can report and fail at once.
     pub fn none<T>(self) -> Option<T> {
         None
     }
 }
 
-/// Passes a text to `read`, and adds what that reports to `diagnostics`.
+/// Calls `parse` with a reader for `source`, and appends what it reports to `diagnostics`.
 pub fn read<T>(
     source: &Arc<Source>,
     diagnostics: &mut Diagnostics,
@@ -40,7 +42,7 @@ pub fn read<T>(
 }
 
 impl Reader {
-    /// A reader without any mistakes yet.
+    /// Creates a reader with no diagnostics.
     pub fn new(source: &Arc<Source>) -> Reader {
         Reader {
             source: source.clone(),
@@ -48,7 +50,7 @@ impl Reader {
         }
     }
 
-    /// Reports a mistake, and how to correct it.
+    /// Reports an error with a help text.
     pub fn mistake(
         &self,
         place: &Place,
@@ -58,33 +60,33 @@ impl Reader {
         self.report(Diagnostic::mistake(place.clone(), message).help(help))
     }
 
-    /// Reports something that is worth a look, and what to do about it.
+    /// Reports a warning with a help text.
     pub fn warning(&self, place: &Place, message: impl Into<String>, help: impl Into<Help>) {
         self.report(Diagnostic::warning(place.clone(), message).help(help));
     }
 
-    /// Reports a mistake or a warning that says more.
+    /// Reports a diagnostic that the caller has built, for example one with labels.
     pub fn report(&self, diagnostic: Diagnostic) -> Unreadable {
         self.report_all([diagnostic])
     }
 
-    /// Reports everything that is wrong with a part of the text.
+    /// Reports several diagnostics.
     pub fn report_all(&self, diagnostics: impl IntoIterator<Item = Diagnostic>) -> Unreadable {
         self.diagnostics.borrow_mut().extend(diagnostics);
         Unreadable
     }
 
-    /// Whether there are so many mistakes that the rest need not be read.
+    /// Returns whether there are so many diagnostics that parsing should stop.
     pub fn has_enough(&self) -> bool {
         is_enough(&self.diagnostics.borrow())
     }
 
-    /// A range of the text as a place.
+    /// Returns the span of a byte range in the source.
     pub fn place(&self, range: Range<usize>) -> Place {
         self.source.place(range)
     }
 
-    /// All mistakes and warnings.
+    /// Returns all errors and warnings that were reported.
     pub fn into_diagnostics(self) -> Diagnostics {
         self.diagnostics.into_inner()
     }

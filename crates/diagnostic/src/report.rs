@@ -8,13 +8,15 @@ use std::ops::Range;
 /// The maximum number of diagnostics that are shown; the rest are only counted.
 pub const DRAWN_MAX: usize = 100;
 
-/// Renders diagnostics as text with terminal colours, in the order of their places, followed by a
-/// line with their number. Empty if there are none. A fault that several scenes have found is shown
-/// once. The colours are the only escape sequences in the text, so it is safe to strip them for a
-/// pipe.
+/// Renders diagnostics with terminal colours, sorted by position and followed by a summary line.
+/// Returns an empty string if there are none.
+///
+/// An error that several scenes have run into is shown once. The colours are the only escape
+/// sequences in the text, so it is safe to strip them for a pipe.
 pub fn render(diagnostics: &[Diagnostic]) -> String {
     let mut sorted: Vec<&Diagnostic> = diagnostics.iter().collect();
     sorted.sort_by_key(|one| (start(one), one.severity));
+    // Duplicates have the same position, so the quadratic search only runs within small groups.
     let all = sorted.chunk_by(|one, other| start(one) == start(other));
     let sorted: Vec<&Diagnostic> = all.flat_map(distinct).collect();
 
@@ -35,18 +37,18 @@ pub fn render(diagnostics: &[Diagnostic]) -> String {
     text
 }
 
-/// Where a diagnostic points.
+/// Returns the path and offset that a diagnostic points at.
 fn start(one: &Diagnostic) -> (&str, usize) {
     (&one.place.source.path, one.place.range.start)
 }
 
-/// These diagnostics without repetitions.
+/// Removes duplicates, keeping the first of each.
 fn distinct<'d>(all: &[&'d Diagnostic]) -> Vec<&'d Diagnostic> {
     let is_new = |nth: &usize| !all[..*nth].contains(&all[*nth]);
     (0..all.len()).filter(is_new).map(|nth| all[nth]).collect()
 }
 
-/// A place that a diagnostic points at.
+/// A labelled span of a diagnostic.
 struct Mark<'a> {
     kind: AnnotationKind,
     place: &'a Place,
@@ -73,8 +75,8 @@ fn draw(diagnostic: &Diagnostic) -> String {
         });
     }
 
-    // Marks in the same file share a snippet, which keeps their lines in order. Each other file
-    // gets its own, and so does each cell of a spreadsheet.
+    // Annotations in the same file share a snippet, which keeps their lines in order. Each other
+    // file gets its own, and so does each cell of a spreadsheet.
     let mut group = Group::with_title(level.primary_title(shown(&diagnostic.message)));
 
     while let Some(Mark { place: first, .. }) = marks.first() {
@@ -90,7 +92,8 @@ fn draw(diagnostic: &Diagnostic) -> String {
         group = group.element(Level::HELP.message(shown(help)));
     }
 
-    // After the name of a cell, there is a line for a path, which its text does not have.
+    // The snippet of a cell has no path, because its origin line names the cell. The library still
+    // prints a `:::` line for the missing path, so we drop that.
     let drawn = Renderer::styled().render(&[group]);
     let is_empty_path =
         |line: &&str| anstream::adapter::strip_str(line).to_string().trim() == ":::";
@@ -100,7 +103,7 @@ fn draw(diagnostic: &Diagnostic) -> String {
         .collect()
 }
 
-/// Adds the lines around these marks, which are in one text.
+/// Adds a snippet with the lines around `annotations`, which must be in one file or cell.
 fn with_snippet<'a>(mut group: Group<'a>, marks: &[Mark<'a>]) -> Group<'a> {
     let first = marks[0].place;
     let source = &first.source;
@@ -122,7 +125,7 @@ fn with_snippet<'a>(mut group: Group<'a>, marks: &[Mark<'a>]) -> Group<'a> {
         None => snippet = snippet.path(path),
     }
 
-    // A character may be shown as something longer than itself.
+    // Escaping can change the length of a character, so offsets must be mapped to the escaped text.
     let at = |offset: usize| shown(&text[..offset - lines.start]).len();
     for Mark { kind, place, label } in marks {
         let span = at(place.range.start)..at(place.range.end);
@@ -132,9 +135,10 @@ fn with_snippet<'a>(mut group: Group<'a>, marks: &[Mark<'a>]) -> Group<'a> {
     group.element(snippet)
 }
 
-/// The range of whole lines that contain these places, so that showing one mistake does not process
-/// a whole table.
+/// Returns the range of whole lines that contain `spans`, so that rendering one error does not
+/// process a whole table.
 fn lines_around<'a>(text: &str, places: impl Iterator<Item = &'a Place>) -> Range<usize> {
+    // Starts inverted, so that the first span replaces both ends.
     let mut around = text.len()..0;
     for place in places {
         let Range { start, end } = place.range;
@@ -145,6 +149,7 @@ fn lines_around<'a>(text: &str, places: impl Iterator<Item = &'a Place>) -> Rang
     around
 }
 
+/// Formats the last line of a report, such as `2 mistakes, 1 warning`.
 fn count(diagnostics: &[&Diagnostic]) -> String {
     let is_mistake = |one: &&&Diagnostic| one.severity == Severity::Mistake;
     let mistakes = diagnostics.iter().filter(is_mistake).count();

@@ -5,9 +5,8 @@
 
 use std::borrow::Cow;
 
-/// Makes every character visible that a terminal would act on: `␛` for an escape, `\u{202e}` for a
-/// character that changes the direction of text. Line feeds and tabs stay, and CRLF becomes a line
-/// feed.
+/// Escapes every character that a terminal would interpret: ESC becomes `␛`, and a bidirectional
+/// control becomes `\u{202e}` or the like. Line feeds and tabs stay, and CRLF becomes a line feed.
 pub fn shown(text: &str) -> Cow<'_, str> {
     if !text.contains(is_obeyed) {
         return Cow::Borrowed(text);
@@ -29,7 +28,8 @@ pub fn shown(text: &str) -> Cow<'_, str> {
     Cow::Owned(out)
 }
 
-/// Does the same for a name, which must stay on one line.
+/// Like [`escape_for_terminal`], but also escapes line feeds and tabs, so that a name cannot forge
+/// a line of output.
 pub fn shown_on_one_line(text: &str) -> Cow<'_, str> {
     match shown(text) {
         text if text.contains(['\n', '\t']) => {
@@ -39,13 +39,15 @@ pub fn shown_on_one_line(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// The Unicode symbol for a control character.
+/// Returns the symbol for an ASCII control character. Unicode's Control Pictures block starts at
+/// U+2400 and has them in ASCII order.
 fn picture(letter: char) -> Option<char> {
     char::from_u32(0x2400 + u32::from(letter))
 }
 
-/// Whether a terminal acts on this character instead of showing it.
+/// Returns whether a terminal interprets this character instead of printing it.
 fn is_obeyed(letter: char) -> bool {
+    // Unicode's directional marks, embeddings, overrides and isolates reorder the text around them.
     let turns = matches!(
         letter,
         '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'

@@ -1,11 +1,11 @@
-//! Turns an unknown word into the known word that was probably meant.
+//! Builds "did you mean" hints for unknown names.
 
 use crate::help::{Help, Instead};
 
-/// The maximum length, in bytes, of a word for which we look for a similar one.
+/// Longer words get no suggestion, because the edit distance takes quadratic time.
 const WORD_BYTES_MAX: usize = 200;
 
-/// The known word most similar to `word`, if one is similar enough to be a likely typo.
+/// Returns the known word most similar to `word`, if one is close enough to be a likely typo.
 pub fn nearest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     if word.len() > WORD_BYTES_MAX {
         return None;
@@ -16,6 +16,7 @@ pub fn nearest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Opti
 
     for candidate in known {
         let edits = strsim::damerau_levenshtein(&word, &candidate.to_lowercase());
+        // Allow one edit per three characters, and at least one.
         if edits <= candidate.chars().count().max(3) / 3 {
             likely.push((edits, candidate));
         }
@@ -24,7 +25,7 @@ pub fn nearest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Opti
     likely.into_iter().min().map(|(_, candidate)| candidate)
 }
 
-/// "did you mean `b`?", or a list of the known words if none is similar.
+/// Returns "did you mean `b`?", or a list of the known words if none is similar.
 pub fn remedy<'a>(word: &str, known: impl IntoIterator<Item = &'a str> + Clone) -> Help {
     let text = match nearest(word, known.clone()) {
         Some(candidate) => format!("did you mean `{candidate}`?"),
@@ -48,7 +49,8 @@ pub fn remedy<'a>(word: &str, known: impl IntoIterator<Item = &'a str> + Clone) 
     }
 }
 
-/// The same for actors, each with its name as authors write it, and as readers see it.
+/// Like [`unknown_name_help`], for actors. `known` pairs the name that scenes use for each actor
+/// with its display name, which authors may type by mistake.
 pub fn named(word: &str, known: &[(String, String)]) -> Help {
     let is_alike = |one: &str| one.to_lowercase() == word.to_lowercase();
     if let Some((written, shown)) = known.iter().find(|(_, shown)| is_alike(shown)) {
@@ -72,7 +74,7 @@ pub fn named(word: &str, known: &[(String, String)]) -> Help {
     }
 }
 
-/// The known words, and which of them was probably meant.
+/// Returns the quick fix for an unknown word: all known words, and the closest one.
 pub fn instead<'a>(
     word: &str,
     known: impl IntoIterator<Item = &'a str> + Clone,
