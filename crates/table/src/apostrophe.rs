@@ -1,14 +1,14 @@
-//! Keeps a spreadsheet from taking a text for a formula, by an apostrophe in front of it.
+//! Escapes text with a leading apostrophe, so that a spreadsheet does not treat it as a formula.
 //!
-//! A text that already has apostrophes before such a sign gets one more, so that [`strip`] undoes
-//! [`protect`] for every text.
+//! Text that already has apostrophes before a formula prefix gets one more, so that
+//! [`unescape_formula`] undoes [`escape_formula`] for every text.
 
 use std::borrow::Cow;
 
-/// The characters with which a formula begins.
+/// The characters that start a formula.
 const SIGNS: [char; 4] = ['=', '+', '-', '@'];
 
-/// A text as it has to be written into a CSV or TSV file.
+/// Adds an apostrophe if a spreadsheet would read `text` from a CSV or TSV file as a formula.
 pub fn protect(text: &str) -> Cow<'_, str> {
     if text.trim_start_matches('\'').starts_with(SIGNS) {
         Cow::Owned(format!("'{text}"))
@@ -17,7 +17,7 @@ pub fn protect(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// The text of a cell without the apostrophe that protects it. Any other apostrophe stays.
+/// Removes the apostrophe that [`escape_formula`] adds. Any other apostrophe stays.
 pub fn strip(cell: &str) -> &str {
     let rest = cell.strip_prefix('\'');
     rest.filter(|rest| rest.trim_start_matches('\'').starts_with(SIGNS))

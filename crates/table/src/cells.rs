@@ -1,9 +1,9 @@
-//! Splits the text of a table into rows and cells, in the way in which spreadsheets write them.
+//! Splits the rows of a table into cells.
 //!
-//! A cell ends at a separator (a tab, a comma, a semicolon or `|`) or at the end of a line. A
-//! spreadsheet puts quotes around a cell that contains a separator, a line break or a quote, and
-//! doubles the quotes inside. People type quotes, too, without doubling them. Such a cell is read
-//! as it is.
+//! A cell ends at a separator (a tab, a comma, a semicolon or `|`) or at the end of a line.
+//! Spreadsheets follow the CSV convention: they quote a cell that contains a separator, a line
+//! break or a quote, and double the quotes inside. People type quotes too, without doubling them. A
+//! row that is not valid CSV is therefore read literally.
 
 use crate::apostrophe;
 use diagnostic::Source;
@@ -11,23 +11,23 @@ use std::borrow::Cow;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// A space at which no line is broken.
+/// U+00A0, which looks like a space but prevents a line break.
 pub const NO_BREAK_SPACE: char = '\u{a0}';
-/// A text with at least this many of them, and fewer other spaces, comes from a program that has
-/// replaced all spaces.
+/// A text with at least this many no-break spaces, and fewer ordinary ones, is assumed to come from
+/// a program that replaced all spaces.
 const REPLACED_MIN: usize = 3;
 
-/// A cell as it is written in a file.
+/// A cell as a range of the source, before it is assigned to a column.
 #[derive(Clone, Debug)]
 pub struct WrittenCell {
-    /// Its place in the file, including any quotes around it.
+    /// Its range in the source, including any quotes around it.
     pub range: Range<usize>,
-    /// Its text, if the file has it in another form, such as between quotes.
+    /// Its text, if that differs from the source, for example because quotes were removed.
     read: Option<String>,
 }
 
 impl WrittenCell {
-    /// An empty cell.
+    /// Creates an empty cell at `offset`.
     pub fn empty(at: usize) -> WrittenCell {
         WrittenCell {
             range: at..at,
@@ -35,12 +35,12 @@ impl WrittenCell {
         }
     }
 
-    /// Its text, without quotes around it.
+    /// Returns its text, without the quotes around it.
     pub fn text<'a>(&'a self, file: &'a str) -> &'a str {
         self.read.as_deref().unwrap_or(&file[self.range.clone()])
     }
 
-    /// The number behind its text, if a spreadsheet has shown it in some format.
+    /// Replaces its text with the number that the spreadsheet stores, if any: `0.5` for `50%`.
     pub fn as_number(self, file: &Arc<Source>) -> WrittenCell {
         let cell = file.place(self.range.clone());
         let number = cell.cell().and_then(|cell| cell.number.clone());
@@ -50,22 +50,24 @@ impl WrittenCell {
         }
     }
 
-    /// A cell without quotes around it.
+    /// Creates a cell from unquoted text at offset `start`.
     fn plain(text: &str, start: usize) -> WrittenCell {
         let read = breakable(apostrophe::strip(text));
         WrittenCell {
             range: start..start + text.len(),
+            // Both steps can only shorten the text, so the same length means that nothing changed.
             read: (read.len() != text.len()).then(|| read.into_owned()),
         }
     }
 
-    /// Whether it contains nothing but spaces.
+    /// Returns whether it contains only whitespace.
     pub fn is_blank(&self, file: &str) -> bool {
         self.text(file).trim().is_empty()
     }
 }
 
-/// The cells of the row that starts at `start`. There is at least one.
+/// Splits the row at offset `start`, which may span lines if it has quotes. Returns at least one
+/// cell.
 pub fn row(file: &str, start: usize, separator: char) -> Vec<WrittenCell> {
     let line = file[start..].split('\n').next().unwrap_or_default();
     if line.contains('"')
@@ -76,7 +78,7 @@ pub fn row(file: &str, start: usize, separator: char) -> Vec<WrittenCell> {
     unquoted(file, start, separator)
 }
 
-/// The cells of the line that starts at `start`, if quotes mean nothing in it.
+/// Splits the line at offset `start`, treating quotes as ordinary characters.
 pub fn unquoted(file: &str, start: usize, separator: char) -> Vec<WrittenCell> {
     let line = file[start..].split('\n').next().unwrap_or_default();
     let mut next = start;
@@ -88,7 +90,7 @@ pub fn unquoted(file: &str, start: usize, separator: char) -> Vec<WrittenCell> {
     cells
 }
 
-/// The cells of the row of a spreadsheet that starts at `start`.
+/// Returns the cells of the spreadsheet row at offset `start`.
 pub fn row_of_sheet(source: &Source, start: usize) -> Vec<WrittenCell> {
     let Source { text, cells, .. } = source;
     let first = cells.partition_point(|cell| cell.start < start);
@@ -105,8 +107,8 @@ pub fn row_of_sheet(source: &Source, start: usize) -> Vec<WrittenCell> {
     row
 }
 
-/// Splits the row with quotes that starts at `start`. `None` if its cells, written again, are not
-/// what the file has, because somebody has typed the quotes.
+/// Splits the row at offset `start` as CSV. Returns `None` if serializing the cells does not
+/// reproduce the source, which means that somebody typed the quotes as part of the text.
 fn quoted(file: &str, start: usize, separator: char) -> Option<Vec<WrittenCell>> {
     let mut reader = csv::ReaderBuilder::new()
         .delimiter(u8::try_from(separator).expect("separators are ASCII"))
@@ -124,7 +126,8 @@ fn quoted(file: &str, start: usize, separator: char) -> Option<Vec<WrittenCell>>
     let mut next = start;
     let mut cells = Vec::with_capacity(record.len());
     for text in &record {
-        // Written again, the text must give what the file has, up to the next separator.
+        // The CSV parser accepts stray quotes and gives no offsets for fields. Serializing each
+        // field again both detects those quotes and yields its length.
         let rest = &file[next..];
         let is_quoted = rest.starts_with('"');
         let quoted = is_quoted.then(|| format!("\"{}\"", text.replace('"', "\"\"")));
@@ -144,8 +147,9 @@ fn quoted(file: &str, start: usize, separator: char) -> Option<Vec<WrittenCell>>
     Some(cells)
 }
 
-/// A text with ordinary spaces, if a program has replaced them all. Without any, a title would be
-/// broken within words. Somebody who writes `10 km` with a no-break space wants it.
+/// Turns no-break spaces into ordinary ones if a program seems to have replaced them all; otherwise
+/// a title would wrap in the middle of words. An occasional one, as in `10 km`, is deliberate and
+/// stays.
 pub fn breakable(text: &str) -> Cow<'_, str> {
     let replaced = text.matches(NO_BREAK_SPACE).count();
     if replaced >= REPLACED_MIN && replaced > text.matches(' ').count() {

@@ -1,4 +1,8 @@
-//! Reads the sheets of a workbook of Excel.
+//! Reads an Excel workbook (Office Open XML) into the cells that Excel would display.
+//!
+//! The file stores a raw value and a number format for each cell, but not the displayed text, so we
+//! apply the formats here. Dates are numbers too: days since the workbook's epoch. `calamine` reads
+//! values and styles; hidden rows and rich text come from the XML directly.
 
 use crate::package::{Package, ReadError, parse};
 use crate::shown::{Sheet, ShownCell, link_note, marks_note, merged_note, no_result};
@@ -11,13 +15,14 @@ use ssfmt::{DateSystem, FormatOptions, NumberFormat};
 use std::collections::BTreeSet;
 use std::io::Cursor;
 
-/// How dates are shown that every computer shows in its own way.
+/// The format that replaces date formats which depend on the computer's locale.
 const DATE: &str = "yyyy-mm-dd";
-/// The part of a format's number that says its language, and what it is for English.
+/// A format can name a Windows locale ID, as in `[$-409]`. Its low ten bits are the language, and 9
+/// is English.
 const LANGUAGE_BITS: u32 = 0x3ff;
 const ENGLISH: u32 = 9;
 
-/// The sheets of a workbook in their order, as Excel shows them to people who speak `language`.
+/// Reads all sheets in order, with numbers formatted for `language`.
 pub fn sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
     let mut package = Package::open(bytes)?;
     let book = Xlsx::new(Cursor::new(bytes));
@@ -26,11 +31,12 @@ pub fn sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
         return Err(ReadError::OtherFormat);
     }
 
-    // The library skips much of what is wrong, so we parse the files ourselves, too.
+    // `calamine` silently skips much that is malformed, so we also parse the XML ourselves.
     let paths = package.sheets()?;
     let marked = marked_in_shared_files(&mut package)?;
     let mut book = book.map_err(|error| ReadError::Damaged(error.to_string()))?;
 
+    // Workbooks from older versions of Excel for Mac count days from 1904 instead of 1900.
     let dates = if book.has_1904_epoch() {
         DateSystem::Date1904
     } else {
@@ -63,7 +69,7 @@ pub fn sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
     Ok(sheets)
 }
 
-/// Adds the cells of a sheet.
+/// Fills `sheet` with its cells and their warnings.
 fn fill(
     sheet: &mut Sheet,
     book: &mut Xlsx<Cursor<&[u8]>>,
@@ -97,6 +103,7 @@ fn fill(
         }
     }
 
+    // A formula whose cell has no value was saved by a program that does not calculate.
     for (at, _) in placed(&formulas) {
         sheet.cells.entry(at).or_insert_with(|| ShownCell {
             note: Some(no_result()),
@@ -106,18 +113,18 @@ fn fill(
     Ok(())
 }
 
-/// The cells of a range that are not empty, with their rows and columns in the sheet.
+/// Returns the non-empty cells of a range with their absolute rows and columns.
 fn placed<T: CellType>(range: &calamine::Range<T>) -> impl Iterator<Item = ((u32, u32), &T)> {
     let (top, left) = range.start().unwrap_or_default();
     let cells = range.used_cells();
     cells.map(move |(row, column, value)| ((top + row as u32, left + column as u32), value))
 }
 
-/// What Excel shows of a value.
+/// Formats a value as Excel displays it.
 fn shown(value: &Data, style: Option<&Style>, reader: &Country) -> ShownCell {
     let format = style.and_then(|style| style.number_format.as_ref());
     let (code, id) = match format {
-        // The standard, and so the library, leaves out the colon.
+        // The standard lists this built-in format without its colon, and `calamine` follows it.
         Some(format) if format.format_code == "mmss.0" => ("mm:ss.0", None),
         Some(format) => (format.format_code.as_str(), format.format_id),
         None => ("General", None),
@@ -162,25 +169,27 @@ fn shown(value: &Data, style: Option<&Style>, reader: &Country) -> ShownCell {
     }
 }
 
-/// What we show instead of a built-in format that every country shows in its own way.
+/// Returns a fixed ISO format to use instead of a built-in format that depends on the locale. The
+/// IDs are those of ECMA-376, part 1, `numFmt`.
 fn regional(id: u32, code: &str, number: f64) -> Option<&'static str> {
     Some(match id {
         14..=16 => DATE,
         17 => "yyyy-mm",
         22 => "yyyy-mm-dd hh:mm",
-        // The others are East Asian and Thai, unless the workbook defines them itself.
+        // The remaining IDs are East Asian and Thai formats. They have the code `General` here,
+        // unless the workbook defines them itself.
         _ if code != "General" => return None,
         32 | 75 => "hh:mm",
         33 | 76 => "hh:mm:ss",
-        // These are times in China, and dates in Japan and Korea.
+        // These are times in China, but dates in Japan and Korea. A value below one day is a time.
         34 | 35 | 52 | 53 | 55 | 56 if number < 1.0 => "hh:mm:ss",
         27..=36 | 50..=58 | 71..=74 | 81 => DATE,
         _ => return None,
     })
 }
 
-/// A number that rounds as its decimal digits do. In binary, 1.005 is a little less than that, but
-/// spreadsheets round it to 1.01.
+/// Nudges a number that ends in 5 away from zero, so that it rounds as its decimal digits do. In
+/// binary, 1.005 is slightly less than that, but spreadsheets round it to 1.01.
 fn past_tie(number: f64) -> f64 {
     if number.fract() != 0.0 && number.to_string().ends_with('5') {
         number * (1.0 + 2.0 * f64::EPSILON)
@@ -189,16 +198,17 @@ fn past_tie(number: f64) -> f64 {
     }
 }
 
-/// What Excel shows of a value that is no number: `"Dr. "@` adds a word to a text, and `;;;` hides
-/// it.
+/// Formats a value that is not a number. Formats apply to text too: `"Dr. "@` adds a prefix, and
+/// `;;;` hides it.
 fn text_in(format: Option<&NumberFormat>, value: &Data) -> String {
     let text = match value {
         Data::Bool(is_true) => return is_true.to_string().to_uppercase(),
         value => value.to_string(),
     };
-    // Excel ends lines like Windows.
+    // Excel may store Windows line endings.
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
 
+    // A format has up to four sections, `positive;negative;zero;text`, and `@` stands for the text.
     let sections = format.map_or(&[][..], NumberFormat::sections);
     let for_texts = sections
         .iter()
@@ -229,7 +239,7 @@ fn date_note(text: &str) -> Note {
     }
 }
 
-/// How numbers and dates are written where a deck is read.
+/// The conventions for numbers and dates in the deck's language.
 struct Country {
     options: FormatOptions,
     is_english: bool,
@@ -256,7 +266,8 @@ impl Country {
         }
     }
 
-    /// Whether a date has names of months or days in a language that is not English.
+    /// Returns whether a format spells out months or weekdays in a language other than English. We
+    /// only have the English names.
     fn renames(&self, format: &NumberFormat) -> bool {
         let parts = || format.sections().iter().flat_map(|section| &section.parts);
         let language = parts().find_map(|part| match part {
@@ -269,7 +280,7 @@ impl Country {
         !is_english && parts().any(is_name)
     }
 
-    /// A number as English writes it, with the separators of this country.
+    /// Replaces the English decimal and thousands separators in a formatted number.
     fn separated(&self, number: &str) -> String {
         let mut letters = number.chars().peekable();
         let mut text = String::with_capacity(number.len());
@@ -285,7 +296,7 @@ impl Country {
     }
 }
 
-/// Whether a part of a format writes the name of a month or a day.
+/// Returns whether a part of a format is the name of a month or a weekday.
 fn is_name(part: &FormatPart) -> bool {
     use DatePart::{DayAbbr, DayFull, MonthAbbr, MonthFull, MonthLetter};
     let FormatPart::DatePart(part) = part else {
@@ -297,7 +308,7 @@ fn is_name(part: &FormatPart) -> bool {
     )
 }
 
-/// Adds which rows and columns are hidden, which the library does not say.
+/// Records which rows and columns are hidden, which `calamine` does not expose.
 fn add_hidden(sheet: &mut Sheet, document: &Document<'_>) {
     for (number, row) in rows(document) {
         if is_hidden(row, "ht", "customHeight") {
@@ -305,6 +316,7 @@ fn add_hidden(sheet: &mut Sheet, document: &Document<'_>) {
         }
     }
 
+    // A `<col>` covers the columns `min..=max`, which are 1-based.
     let nodes = document.descendants();
     for column in nodes.filter(|node| node.tag_name().name() == "col") {
         if is_hidden(column, "width", "customWidth") {
@@ -315,7 +327,7 @@ fn add_hidden(sheet: &mut Sheet, document: &Document<'_>) {
     }
 }
 
-/// Whether a row or a column is hidden, or has been given the size 0.
+/// Returns whether a `<row>` or `<col>` is hidden, or was resized to 0.
 fn is_hidden(node: Node<'_, '_>, size: &str, is_custom: &str) -> bool {
     let is_set = |name| matches!(node.attribute(name).map(str::trim), Some("1" | "true"));
     is_set("hidden") || is_set(is_custom) && number(node, size) == Some(0.0)
@@ -325,7 +337,8 @@ fn number<T: std::str::FromStr>(node: Node<'_, '_>, name: &str) -> Option<T> {
     node.attribute(name)?.trim().parse().ok()
 }
 
-/// The elements of the rows of a sheet, with their numbers, from 1. A row need not say its number.
+/// Returns the `<row>` elements of a sheet with their 1-based numbers. The attribute `r` is
+/// optional; a row without it follows the previous one.
 pub fn rows<'a, 'i>(document: &'a Document<'i>) -> Vec<(u32, Node<'a, 'i>)> {
     let parts = document.root_element().children();
     let data = parts.filter(|node| node.tag_name().name() == "sheetData");
@@ -341,7 +354,10 @@ pub fn rows<'a, 'i>(document: &'a Document<'i>) -> Vec<(u32, Node<'a, 'i>)> {
     rows
 }
 
-/// Parses the texts and the styles that all sheets share, and returns the texts with marks.
+/// Returns the shared strings that have superscript, subscript or strikethrough. Also parses the
+/// styles, so that a damaged file is reported.
+///
+/// Most programs store each distinct text once in `sharedStrings.xml`, and only its index in cells.
 fn marked_in_shared_files(package: &mut Package<'_>) -> Result<BTreeSet<String>, ReadError> {
     let is_shared = |path: &String| {
         let name = path.rsplit(['/', '\\']).next().unwrap_or_default();
@@ -356,7 +372,8 @@ fn marked_in_shared_files(package: &mut Package<'_>) -> Result<BTreeSet<String>,
     Ok(texts)
 }
 
-/// Adds a note to the cells whose texts have marks that a slide would lose.
+/// Adds a warning to cells with superscript, subscript or strikethrough, which a slide would lose.
+/// Cells are matched by their text.
 fn add_mark_notes(sheet: &mut Sheet, document: &Document<'_>, shared: &BTreeSet<String>) {
     let own: BTreeSet<String> = marked(document).collect();
     for cell in sheet.cells.values_mut() {
@@ -366,7 +383,8 @@ fn add_mark_notes(sheet: &mut Sheet, document: &Document<'_>, shared: &BTreeSet<
     }
 }
 
-/// The texts that have raised, lowered or crossed-out letters.
+/// Returns the shared (`<si>`) and inline (`<is>`) strings that have superscript, subscript or
+/// strikethrough. A rich text is a list of runs, each with its text in a `<t>`.
 fn marked<'a>(document: &'a Document<'_>) -> impl Iterator<Item = String> + 'a {
     let texts = document
         .descendants()

@@ -1,25 +1,25 @@
-//! Turns the first line of a table into the positions of the requested columns.
+//! Finds and parses the header of a table, and detects the separator.
 
 use crate::cells::{self, WrittenCell};
 use diagnostic::reader::Reader;
 use diagnostic::{Diagnostic, Place, Source, short, suggest};
 
-/// A requested column.
+/// A column that the caller wants to read.
 #[derive(Clone, Copy, Debug)]
 pub struct Column {
     /// The name before the colon.
     pub name: &'static str,
     /// The type after it: `int`, `float` or `string`.
     pub kind: &'static str,
-    /// Whether a table may leave it out.
+    /// Whether a table may omit it.
     pub optional: bool,
 }
 
 /// Maps the requested columns to the columns of a header.
 pub struct Header {
-    /// What stands between two cells, here and in every row.
+    /// The cell separator of the whole table.
     pub separator: char,
-    /// The names and types in small letters. Empty for a column without a name.
+    /// The header cells in lower case, including types. Empty for an unnamed column.
     pub names: Vec<String>,
     /// The position of each requested column.
     pub positions: Vec<Option<usize>>,
@@ -28,7 +28,7 @@ pub struct Header {
 }
 
 impl Header {
-    /// The requested column at each position, if there is one.
+    /// Returns the requested column, if any, at each position of the header.
     pub fn layout(&self, columns: &[Column]) -> Vec<Option<Column>> {
         let mut layout = vec![None; self.names.len()];
         for (column, at) in columns.iter().zip(&self.positions) {
@@ -40,7 +40,7 @@ impl Header {
     }
 }
 
-/// A header with all required columns, for messages.
+/// Formats a header with all required columns, for help texts.
 pub fn line(columns: &[Column]) -> String {
     let names: Vec<String> = columns
         .iter()
@@ -52,12 +52,14 @@ pub fn line(columns: &[Column]) -> String {
 
 /// The separators besides a tab.
 const OTHERS: [char; 3] = [',', ';', '|'];
-/// How many rows may stand above the header, such as a title.
+/// The maximum number of rows above the header, such as a title.
 const ABOVE_MAX: usize = 9;
 
-/// What separates the cells of a table, and where its first row begins. It is a tab, unless that
-/// row has none and names several columns between other signs. Some programs say it in a
-/// line of its own: `sep=;`. Some people write a title above the table, which is left out.
+/// Returns the separator of a text table, and the offset at which to start parsing.
+///
+/// The separator is a tab, unless the header has none and another separator splits it into several
+/// column names. A first line such as `sep=;`, which Excel understands, overrides this. A title
+/// above the header is skipped.
 pub fn separator(file: &str, columns: &[Column]) -> (char, usize) {
     let told = file.split('\n').next().unwrap_or_default();
     for sign in OTHERS {
@@ -73,7 +75,7 @@ pub fn separator(file: &str, columns: &[Column]) -> (char, usize) {
     let mut header = rows.next().unwrap_or_default();
     let mut start = 0;
 
-    // A first row that names nothing is a title if a later one names several columns.
+    // A first row without column names is a title if a later row has several.
     if n_names_max(header, columns) == 0
         && let Some(below) = rows.find(|line| n_names_max(line, columns) > 1)
     {
@@ -91,13 +93,13 @@ pub fn separator(file: &str, columns: &[Column]) -> (char, usize) {
     (most.unwrap_or('\t'), start)
 }
 
-/// How many cells of a line are names of columns, if this sign separates them.
+/// Counts the cells of `line` that are column names when it is split at `separator`.
 fn n_names(line: &str, separator: char, columns: &[Column]) -> usize {
     let cells = line.split(separator);
     cells.filter(|cell| is_name(cell, columns)).count()
 }
 
-/// The same with the separator that gives the most.
+/// Returns the highest [`count_column_names`] over all separators.
 fn n_names_max(line: &str, columns: &[Column]) -> usize {
     let signs = OTHERS.into_iter().chain(['\t']);
     signs
@@ -106,7 +108,7 @@ fn n_names_max(line: &str, columns: &[Column]) -> usize {
         .unwrap_or_default()
 }
 
-/// Where the header of a spreadsheet begins, which may have a title above it, too.
+/// Returns the offset of a spreadsheet's header, skipping any title above it.
 pub fn start_in_sheet(source: &Source, columns: &[Column]) -> usize {
     let mut start = 0;
     for above in 0..=ABOVE_MAX {
@@ -117,7 +119,8 @@ pub fn start_in_sheet(source: &Source, columns: &[Column]) -> usize {
             .filter(|cell| is_name(cell.text(&source.text), columns))
             .count();
 
-        // A title may contain the name of a column by chance.
+        // The first row is the header unless it names no column. A later row needs two names,
+        // because a title may match one by chance.
         let names_min = if above == 0 { 1 } else { 2 };
         if names >= names_min {
             return start;
@@ -127,14 +130,14 @@ pub fn start_in_sheet(source: &Source, columns: &[Column]) -> usize {
     0
 }
 
-/// Whether a cell names one of the columns, with or without its type, and maybe in quotes.
+/// Returns whether a cell names one of `columns`, ignoring case, quotes and the type.
 fn is_name(cell: &str, columns: &[Column]) -> bool {
     let cell = cell.trim().trim_matches('"').to_lowercase();
     let name = cell.split(':').next().unwrap_or_default().trim();
     columns.iter().any(|column| column.name == name)
 }
 
-/// What a separator is called in messages.
+/// Returns the name of a separator, for messages.
 pub fn called(separator: char) -> &'static str {
     match separator {
         ',' => "comma",
@@ -144,7 +147,7 @@ pub fn called(separator: char) -> &'static str {
     }
 }
 
-/// How to write a separator inside a cell.
+/// Returns a help text on how to write the separator inside a cell.
 pub fn inside(separator: char) -> String {
     match separator {
         '\t' => "a tab always starts a new cell; inside a cell, use a space".to_string(),
@@ -155,7 +158,8 @@ pub fn inside(separator: char) -> String {
     }
 }
 
-/// Reads the cells of a header; `None` if this row is not a header, or not separated by tabs.
+/// Parses a header row. Reports an error and returns `None` if the row names no columns or lacks
+/// separators.
 pub fn read(
     reader: &Reader,
     cells: &[WrittenCell],
@@ -166,7 +170,7 @@ pub fn read(
         return None;
     }
 
-    // Some programs begin each cell with a capital letter.
+    // Some programs capitalize each cell automatically.
     let names: Vec<String> = cells
         .iter()
         .map(|cell| cell.text(&reader.source.text).trim().to_lowercase())
@@ -222,9 +226,9 @@ pub fn read(
     Some(header)
 }
 
-/// Reports a first row that is no header.
+/// Reports that the first row is not a header.
 fn tell_no_header(reader: &Reader, cells: &[WrittenCell], columns: &[Column]) {
-    // The cells of a spreadsheet are not next to each other, so one has to do.
+    // A snippet can only show one cell of a spreadsheet, so point at the first.
     let is_sheet = !reader.source.cells.is_empty();
     let last = if is_sheet { 0 } else { cells.len() - 1 };
     let place = reader.place(cells[0].range.start..cells[last].range.end);
@@ -232,7 +236,8 @@ fn tell_no_header(reader: &Reader, cells: &[WrittenCell], columns: &[Column]) {
     reader.mistake(&place, "this row names no columns", help);
 }
 
-/// Reports that the `nth` column is missing, at the place where it belongs.
+/// Reports that `columns[column_index]` is missing. Points at where it belongs: before the next
+/// required column, or at the end.
 fn tell_missing(
     reader: &Reader,
     cells: &[WrittenCell],
@@ -259,7 +264,7 @@ fn tell_missing(
     reader.mistake(&reader.place(at..at), message, help);
 }
 
-/// Reports a wrong type of a column.
+/// Reports an error if the header gives a column the wrong type.
 fn check_kind(reader: &Reader, column: &Column, kind: Option<&str>, place: &Place) {
     let Column {
         name, kind: wanted, ..
@@ -271,8 +276,8 @@ fn check_kind(reader: &Reader, column: &Column, kind: Option<&str>, place: &Plac
     reader.mistake(place, message, format!("write `{name}:{wanted}`"));
 }
 
-/// Whether the columns have a separator. Reports the first cell that contains several columns with
-/// spaces between them.
+/// Reports the first header cell that seems to hold several columns, and returns whether there is
+/// none.
 fn is_separated(reader: &Reader, cells: &[WrittenCell], columns: &[Column]) -> bool {
     let several = cells.iter().find(|cell| {
         let words = || cell.text(&reader.source.text).split([' ', ',', ';']);

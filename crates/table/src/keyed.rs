@@ -1,8 +1,11 @@
-//! Turns TOML text into keys and values with their places, and reports every unknown key.
+//! Reads TOML into values with spans, and reports unknown keys.
 //!
-//! Code that reads a table asks a [`Keys`] for each key it knows and then calls [`Keys::finish`].
-//! Any key that was not asked for is unknown, and the names that were asked for are suggested
-//! instead.
+//! A caller takes each key that it knows from a [`TableReader`] and then calls
+//! [`TableReader::report_unknown_keys`]. Any key that is left is unknown, and the requested names
+//! are offered as suggestions. Unlike serde, this reports all errors in one pass.
+//!
+//! A `take_*` method returns `None` or an empty list if its key is missing. It does the same, after
+//! reporting an error, if the value has the wrong type.
 
 use crate::cells::{NO_BREAK_SPACE, breakable};
 use diagnostic::reader::{self, Reader};
@@ -15,21 +18,21 @@ use std::sync::Arc;
 use toml::Spanned;
 use toml::de::{DeString, DeTable, DeValue};
 
-/// A value and its place in the source.
+/// A value with its span in the source.
 #[derive(Clone, Debug)]
 pub struct Placed<T> {
     /// The value.
     pub value: T,
-    /// Its place.
+    /// Its span.
     pub place: Place,
 }
 
-/// Strings, some of which have a name.
+/// The strings of a list, which have no keys, or of a table, with their keys.
 pub type NamedStrings = Vec<(Option<Placed<String>>, Placed<String>)>;
 
-/// The keys of one table that have not been read yet.
+/// A TOML table whose keys are removed as they are read.
 pub struct Keys<'a> {
-    /// The file, through which mistakes in the values can be reported.
+    /// The reader of the file, for reporting errors in values.
     pub reader: &'a Reader,
     place: Place,
     entries: Vec<Entry<'a>>,
@@ -44,8 +47,8 @@ struct Entry<'a> {
     value: &'a Spanned<DeValue<'a>>,
 }
 
-/// Reads TOML and passes its top-level table to `read`. Adds mistakes to `diagnostics`, and returns
-/// `None` if the text is not TOML.
+/// Parses TOML and passes its root table to `read_root`. Reports syntax errors and returns `None`
+/// if there are any.
 pub fn read<T>(
     source: &Arc<Source>,
     diagnostics: &mut Diagnostics,
@@ -53,6 +56,7 @@ pub fn read<T>(
 ) -> Option<T> {
     let spaced;
     let (mut table, mut errors) = DeTable::parse_recoverable(&source.text);
+    // No-break spaces are invisible, so accept a file in which they are the only problem.
     if !errors.is_empty() {
         spaced = with_spaces(&source.text);
         let corrected = DeTable::parse_recoverable(&spaced);
@@ -79,7 +83,7 @@ pub fn read<T>(
     })
 }
 
-/// A text as TOML, in single quotes if it needs backslashes in double ones.
+/// Serializes `text` as a TOML string. Prefers single quotes if they avoid escapes.
 pub fn quoted(text: &str) -> String {
     let is_plain = |letter: char| !letter.is_control() && letter != '\'';
     if text.contains(['"', '\\']) && text.chars().all(is_plain) {
@@ -88,7 +92,8 @@ pub fn quoted(text: &str) -> String {
     format!("\"{}\"", escaped(text, false))
 }
 
-/// A text as it stands between double quotation marks, of which three keep its lines.
+/// Escapes `text` for a double-quoted TOML string. With `is_multiline`, line feeds stay as they
+/// are.
 pub(crate) fn escaped(text: &str, keeps_lines: bool) -> String {
     let mut escaped = String::with_capacity(text.len());
     for letter in text.chars() {
@@ -105,8 +110,8 @@ pub(crate) fn escaped(text: &str, keeps_lines: bool) -> String {
     escaped
 }
 
-/// A text in which spaces between texts are ordinary ones. On a Mac, they easily become others. All
-/// places stay the same.
+/// Replaces the no-break spaces outside strings, which are easy to type by accident on a Mac. Each
+/// takes two bytes and becomes two spaces, so all offsets stay valid.
 fn with_spaces(text: &str) -> String {
     let (mut spaced, mut is_quoted) = (String::with_capacity(text.len()), false);
     for letter in text.chars() {
@@ -119,12 +124,13 @@ fn with_spaces(text: &str) -> String {
     spaced
 }
 
-/// How to write a text with backslashes.
+/// The help text for a backslash that was not meant as an escape.
 const BACKSLASH: &str = "put a text with a backslash in single quotes, `'` `'`; in double quotes, \
                          it changes the next letter";
 
-/// A syntax error. The parser often notices a mistake only after its place, so this looks for the
-/// usual ones: curly quotes, a missing quote, and a missing comma at the end of a line.
+/// Builds the diagnostic for a syntax error. The parser often fails some way after the real cause,
+/// so this looks for the usual ones: curly quotes, a missing quote, and a missing comma at the end
+/// of a line.
 fn syntax(source: &Arc<Source>, range: Range<usize>, message: String) -> Diagnostic {
     let (before, after) = source.text.split_at(range.start);
     let line_start = before.rfind('\n').map_or(0, |newline| newline + 1);
@@ -138,6 +144,7 @@ fn syntax(source: &Arc<Source>, range: Range<usize>, message: String) -> Diagnos
             .help("put it in straight quotes, `\"`; some editors replace them as you type");
     }
 
+    // An odd number of quotes proves nothing if the file has multi-line strings.
     let quotes = line.replace("\\\"", "").matches('"').count();
     if quotes % 2 == 1 && !source.text.contains("\"\"\"") {
         let place = source.place(line_start..line_start + line.len());
@@ -145,6 +152,7 @@ fn syntax(source: &Arc<Source>, range: Range<usize>, message: String) -> Diagnos
             .help("put `\"` before and after each text; inside a text, write `\\\"`");
     }
 
+    // The parser points at the next value, but the comma belongs at the end of an earlier line.
     let last = before.trim_end();
     if message.starts_with("missing comma") && last.len() < line_start {
         return Diagnostic::mistake(source.place(last.len()..last.len()), message)
@@ -186,13 +194,13 @@ impl<'a> Keys<'a> {
         }
     }
 
-    /// Where this table starts.
+    /// Returns the span of this table.
     pub fn place(&self) -> &Place {
         &self.place
     }
 
-    /// The places of all keys that have not been read yet, each with its value, in the order
-    /// written. Those under headers of their own are missing.
+    /// Returns each unread key with the span of its whole `key = value`, in source order. Skips
+    /// tables that have a `[header]` of their own.
     pub fn written(&self) -> Vec<(String, Place)> {
         let entries = self.entries.iter().filter(|entry| !entry.has_header());
         entries
@@ -203,7 +211,7 @@ impl<'a> Keys<'a> {
             .collect()
     }
 
-    /// The keys that have not been read yet, except those with an empty list or table.
+    /// Returns the unread keys, except those with an empty list or table.
     pub fn unread(&self) -> Vec<Placed<String>> {
         let entries = self.entries.iter();
         let filled = entries.filter(|entry| match entry.value.get_ref() {
@@ -218,24 +226,24 @@ impl<'a> Keys<'a> {
         filled.map(key).collect()
     }
 
-    /// Whether there is anything at `name` that has not been read yet.
+    /// Returns whether the key `name` is present and unread.
     pub fn has(&self, name: &str) -> bool {
         self.entries
             .iter()
             .any(|entry| entry.name.get_ref() == name)
     }
 
-    /// The string at `name`.
+    /// Takes a string.
     pub fn string(&mut self, name: &'static str) -> Option<Placed<String>> {
         self.take(name)?.string()
     }
 
-    /// The place of the value at `name`, whatever its type.
+    /// Takes a value of any type, and returns only its span.
     pub fn ignore(&mut self, name: &'static str) -> Option<Place> {
         Some(self.take(name)?.place())
     }
 
-    /// The place of the value at `name` if it is `true`, otherwise the strings in the list there.
+    /// Takes either `true`, for which it returns the span, or a list of strings.
     pub fn true_or_strings(&mut self, name: &'static str) -> (Option<Place>, Vec<Placed<String>>) {
         let Some(entry) = self.take(name) else {
             return (None, Vec::new());
@@ -249,7 +257,7 @@ impl<'a> Keys<'a> {
         (None, texts.filter_map(Entry::string).collect())
     }
 
-    /// Whether the value at `name` is `true`.
+    /// Takes a boolean that defaults to `false`.
     pub fn is_true(&mut self, name: &'static str) -> bool {
         let value = self.take(name).and_then(|entry| {
             let value = entry.value.get_ref().as_bool();
@@ -258,17 +266,17 @@ impl<'a> Keys<'a> {
         value.unwrap_or_default()
     }
 
-    /// The whole number at `name`.
+    /// Takes a non-negative integer.
     pub fn integer(&mut self, name: &'static str) -> Option<Placed<u32>> {
         self.take(name)?.integer()
     }
 
-    /// The table at `name`.
+    /// Takes a table.
     pub fn table(&mut self, name: &'static str) -> Option<Keys<'a>> {
         self.take(name)?.table()
     }
 
-    /// Returns the table at `name`. Another type of value is an error with this `help`.
+    /// Takes a table. A value of another type is an error with this `help`.
     pub fn table_with_help(&mut self, name: &'static str, help: &str) -> Option<Keys<'a>> {
         let entry = self.take(name)?;
         match entry.value.get_ref().as_table() {
@@ -277,12 +285,12 @@ impl<'a> Keys<'a> {
         }
     }
 
-    /// The strings in the list at `name`; empty if it is missing.
+    /// Takes a list of strings.
     pub fn strings(&mut self, name: &'static str) -> Vec<Placed<String>> {
         self.take(name).map(Entry::strings).unwrap_or_default()
     }
 
-    /// The string at `name`, or the strings in the list there; empty if it is missing.
+    /// Takes a single string or a list of strings.
     pub fn string_or_strings(&mut self, name: &'static str) -> Vec<Placed<String>> {
         match self.take(name) {
             Some(entry) if entry.value.get_ref().is_str() => entry.string().into_iter().collect(),
@@ -290,35 +298,34 @@ impl<'a> Keys<'a> {
         }
     }
 
-    /// The tables in the list at `name`; empty if it is missing.
+    /// Takes a list of tables.
     pub fn tables(&mut self, name: &'static str) -> Vec<Keys<'a>> {
         let entry = self.take(name).into_iter();
         let items = entry.flat_map(|entry| entry.list(LIST));
         items.filter_map(Entry::table).collect()
     }
 
-    /// The whole numbers in the list at `name`; empty if it is missing.
+    /// Takes a list of non-negative integers.
     pub fn integers(&mut self, name: &'static str) -> Vec<Placed<u32>> {
         self.take(name).map(Entry::integers).unwrap_or_default()
     }
 
-    /// All remaining keys with their whole numbers, in the order written.
+    /// Reads all remaining keys as integers, in source order.
     pub fn all_integers(self) -> Vec<(Placed<String>, u32)> {
         self.rest(|entry| Some(entry.integer()?.value))
     }
 
-    /// All remaining keys with the whole numbers in their lists, in the order written.
+    /// Reads all remaining keys as lists of integers, in source order.
     pub fn all_lists_of_integers(self) -> Vec<(Placed<String>, Vec<Placed<u32>>)> {
         self.rest(|entry| Some(entry.integers()))
     }
 
-    /// All remaining keys with their strings, in the order written.
+    /// Reads all remaining keys as strings, in source order.
     pub fn all_strings(self) -> Vec<(Placed<String>, Placed<String>)> {
         self.rest(Entry::string)
     }
 
-    /// All remaining keys, in the order written, each with the strings in its list, or with the
-    /// names and the strings in its table.
+    /// Reads each remaining key as either a list or a table of strings, in source order.
     pub fn all_lists_or_tables(self) -> Vec<(Placed<String>, NamedStrings)> {
         self.rest(|entry| {
             if entry.value.get_ref().as_table().is_none() {
@@ -331,12 +338,12 @@ impl<'a> Keys<'a> {
         })
     }
 
-    /// All remaining keys with their tables, in the order written.
+    /// Reads all remaining keys as tables, in source order.
     pub fn all_tables(self) -> Vec<(Placed<String>, Keys<'a>)> {
         self.rest(Entry::table)
     }
 
-    /// Reports every key that was not asked for.
+    /// Reports every key that was not taken.
     pub fn finish(self) {
         for Entry { name, .. } in self.entries {
             let remedy = suggest::remedy(name.get_ref(), self.asked.iter().copied());
@@ -346,6 +353,7 @@ impl<'a> Keys<'a> {
         }
     }
 
+    /// Removes the entry `name`, and remembers the name as a suggestion for unknown keys.
     fn take(&mut self, name: &'static str) -> Option<Entry<'a>> {
         self.asked.push(name);
         let at = self
@@ -367,7 +375,7 @@ impl<'a> Keys<'a> {
     }
 }
 
-/// What lists and tables look like.
+/// How error messages describe a list and a table.
 const LIST: &str = "a list in `[` `]`";
 const TABLE: &str = "a table in `{` `}`";
 
@@ -376,7 +384,7 @@ impl<'a> Entry<'a> {
         self.reader.place(self.value.span())
     }
 
-    /// Its name, which may contain a control character as an escape sequence.
+    /// Returns the key. Reports control characters, which a quoted key can contain as escapes.
     fn key(self) -> Placed<String> {
         let key = Placed {
             value: self.name.get_ref().to_string(),
@@ -388,12 +396,14 @@ impl<'a> Entry<'a> {
         key
     }
 
-    /// Whether its values come after a line like `[scene.crash.limits]`, which is then their place.
+    /// Returns whether this is a table with a header such as `[scene.crash.limits]`. The span of
+    /// such a table is its header, so it starts before the key.
     fn has_header(self) -> bool {
         self.value.span().start < self.name.span().start
     }
 
-    /// Where its value ends, or the last one of several: `limits.tries = 2`.
+    /// Returns the offset at which the value ends. For a dotted key such as `limits.tries = 2`, the
+    /// implicit table has the span of its key, so the end is that of its last value.
     fn end(self) -> usize {
         let (name, value) = (self.name.span(), self.value.span());
         let table = self.value.get_ref().as_table().filter(|_| name == value);
@@ -416,8 +426,9 @@ impl<'a> Entry<'a> {
             return self.wrong_type("a string");
         };
 
-        // A string may contain a control character as an escape sequence, such as `\u0007`, or
-        // because it begins a formula with `\frac` or `\binom`.
+        // A string can contain a control character as an escape such as `\u0007`. Usually it is an
+        // accident: in the TeX commands `\frac` and `\binom`, TOML sees a form feed and a
+        // backspace.
         if let Some(control) = text.chars().find(|letter| is_control(*letter)) {
             let mistake = no_text(self.place(), control);
             let is_formula = matches!(control, '\u{8}' | '\u{c}');
@@ -445,7 +456,7 @@ impl<'a> Entry<'a> {
         }
     }
 
-    /// The values in its list. Another value is a mistake, because it must be what is `wanted`.
+    /// Returns the items of a list. For any other value, reports that it must be `expected`.
     fn list(self, wanted: &str) -> impl Iterator<Item = Entry<'a>> + use<'a> {
         let items = self
             .value
@@ -485,7 +496,7 @@ impl<'a> Entry<'a> {
     }
 }
 
-/// Extends `range` to character boundaries, and limits it to the text.
+/// Clamps `range` to the text, and widens it to character boundaries.
 fn character_range(text: &str, range: Range<usize>) -> Range<usize> {
     let start = text.floor_char_boundary(range.start.min(text.len()));
     start..text.ceil_char_boundary(range.end.clamp(start, text.len()))

@@ -1,7 +1,7 @@
-//! Turns the text of an input into values with their places: the cells of a table, the keys of a
-//! settings file.
+//! Parses tables (TSV, CSV, Markdown, Excel, OpenDocument) and TOML files into values with source
+//! spans, and edits them in place.
 //!
-//! Also writes changes into a table. This module knows the formats, but not what the values mean.
+//! This crate knows the file formats, but not what the values mean.
 
 pub mod apostrophe;
 pub mod cells;

@@ -1,14 +1,17 @@
-//! Reads the sheets of a spreadsheet of LibreOffice, whose file has each cell as it is shown.
+//! Reads an OpenDocument spreadsheet (`.ods`), the format of LibreOffice.
+//!
+//! All sheets are in `content.xml`. Unlike Excel's format, it stores the displayed text of each
+//! cell, so we need not apply number formats. Cells have no addresses: positions follow from their
+//! order, and a run of identical rows or cells is stored once, with a repeat count.
 
 use crate::package::{Package, ReadError, parse};
 use crate::shown::{Sheet, ShownCell, link_note, marks_note, merged_note, no_result};
 use roxmltree::{Document, Node};
 
-/// The maximum number of equal rows, or of equal cells in a row, that are read. Programs write
-/// empty ones up to the end of the sheet.
+/// The cap on repeat counts. Programs pad a sheet with empty rows and cells up to its maximum size.
 const EQUAL_MAX: u32 = 1_000;
 
-/// The sheets in their order.
+/// Reads all sheets in order.
 pub fn sheets(bytes: &[u8]) -> Result<Vec<Sheet>, ReadError> {
     let mut package = Package::open(bytes)?;
     let path = package.find("content.xml").ok_or(ReadError::OtherFormat)?;
@@ -18,6 +21,8 @@ pub fn sheets(bytes: &[u8]) -> Result<Vec<Sheet>, ReadError> {
     let hiding = styles(&document, |node| {
         attribute(node, "display") == Some("false")
     });
+    // `text-position` starts with the vertical offset, so anything but `0%` is a superscript or a
+    // subscript.
     let marking = styles(&document, |node| {
         let position = attribute(node, "text-position");
         let line = attribute(node, "text-line-through-style");
@@ -37,7 +42,7 @@ pub fn sheets(bytes: &[u8]) -> Result<Vec<Sheet>, ReadError> {
     Ok(sheets.collect())
 }
 
-/// The names of the styles with a property like this.
+/// Returns the names of the styles that have a properties element for which `predicate` holds.
 fn styles<'a>(document: &'a Document<'_>, is: impl Fn(Node<'a, '_>) -> bool) -> Vec<&'a str> {
     let properties = document.descendants().filter(|node| is(*node));
     properties
@@ -45,7 +50,7 @@ fn styles<'a>(document: &'a Document<'_>, is: impl Fn(Node<'a, '_>) -> bool) -> 
         .collect()
 }
 
-/// A sheet. Letters with the styles in `marking` are raised, lowered or crossed out.
+/// Reads a `<table>`. `styled_names` are the styles with superscript, subscript or strikethrough.
 fn sheet(table: Node<'_, '_>, marking: &[&str]) -> Sheet {
     let mut sheet = Sheet {
         name: attribute(table, "name").unwrap_or_default().to_string(),
@@ -80,14 +85,15 @@ fn sheet(table: Node<'_, '_>, marking: &[&str]) -> Sheet {
     sheet
 }
 
-/// The cells of a row that have something to show, each with its column.
+/// Returns the cells of a row that have a text or a warning, each with its column.
 fn cells(row: Node<'_, '_>, marking: &[&str]) -> Vec<(u32, ShownCell)> {
     let mut cells = Vec::new();
     let mut column = 0_u32;
     for node in row.children().filter(Node::is_element) {
         let next = column.saturating_add(times(node, "number-columns-repeated"));
 
-        // Behind a cell that covers several, there may be texts that nobody sees.
+        // A `covered-table-cell` lies under a merged cell. It takes up a column, but its text is
+        // not visible.
         let cell = Some(node)
             .filter(|node| is(*node, "table-cell"))
             .and_then(|node| cell(node, marking));
@@ -101,8 +107,9 @@ fn cells(row: Node<'_, '_>, marking: &[&str]) -> Vec<(u32, ShownCell)> {
     cells
 }
 
-/// A cell, if there is something to show. Its comments are not in its paragraphs.
+/// Reads a cell, or returns `None` if it has neither a text nor a warning.
 fn cell(node: Node<'_, '_>, marking: &[&str]) -> Option<ShownCell> {
+    // Only direct children count: the paragraphs of a comment are nested in an annotation.
     let paragraphs = node.children().filter(|child| is(*child, "p"));
     let text = paragraphs.map(written).collect::<Vec<_>>().join("\n");
 
@@ -127,7 +134,8 @@ fn is_marked(node: Node<'_, '_>, marking: &[&str]) -> bool {
     is(node, "span") && attribute(node, "style-name").is_some_and(|it| marking.contains(&it))
 }
 
-/// The text of a paragraph or a part of it.
+/// Returns the text of a paragraph or a link. ODF collapses whitespace, so it stores extra spaces
+/// (`<s c="3"/>`), tabs and line breaks as elements.
 fn written(node: Node<'_, '_>) -> String {
     node.descendants()
         .map(|part| match part.tag_name().name() {
@@ -140,7 +148,7 @@ fn written(node: Node<'_, '_>) -> String {
         .collect()
 }
 
-/// Whether an element has this name, whatever its namespace is called.
+/// Returns whether an element has this name, ignoring its namespace.
 fn is(node: Node<'_, '_>, name: &str) -> bool {
     node.tag_name().name() == name
 }
@@ -150,14 +158,14 @@ fn attribute<'a>(node: Node<'a, '_>, name: &str) -> Option<&'a str> {
     attributes.find(|it| it.name() == name).map(|it| it.value())
 }
 
-/// How many times an element is there, by the attribute that says so.
+/// Reads a repeat count or a span, which defaults to 1.
 fn times(node: Node<'_, '_>, name: &str) -> u32 {
     attribute(node, name)
         .and_then(|times| times.parse().ok())
         .unwrap_or(1)
 }
 
-/// Whether a row or a column is hidden, filtered, or in a collapsed group.
+/// Returns whether a row or a column is hidden, filtered out, or in a collapsed group.
 fn is_hidden(node: Node<'_, '_>) -> bool {
     matches!(attribute(node, "visibility"), Some("collapse" | "filter"))
         || node.ancestors().any(|group| {

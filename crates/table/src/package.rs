@@ -1,4 +1,8 @@
-//! Reads the XML files in the archive of a spreadsheet, and finds those that belong together.
+//! Reads the XML parts of a spreadsheet, and follows the relationships between them.
+//!
+//! Both `.xlsx` and `.ods` files are ZIP archives of XML files, called parts. In `.xlsx`, paths are
+//! not fixed: a part `dir/name.xml` refers to others by ID, and `dir/_rels/name.xml.rels` maps the
+//! IDs to paths (the Open Packaging Conventions).
 
 use roxmltree::Document;
 use std::io::{Cursor, Read};
@@ -10,25 +14,26 @@ const QUOTED_MAX: usize = 30;
 /// Why a file cannot be read as a spreadsheet.
 #[derive(Debug)]
 pub enum ReadError {
-    /// It is something else.
+    /// The file is not in the expected format.
     OtherFormat,
-    /// A part of it cannot be read, for this reason. That part may say what is hidden.
+    /// A part is unreadable, for this reason. We never skip one, because it may be what marks a row
+    /// as hidden.
     Damaged(String),
 }
 
-/// The archive of a spreadsheet.
+/// The ZIP archive of a spreadsheet.
 pub struct Package<'b> {
-    /// Its files.
+    /// Its parts.
     pub archive: ZipArchive<Cursor<&'b [u8]>>,
 }
 
-/// A link from one file of a workbook to another.
+/// A link from one part of a workbook to another.
 pub struct Relationship {
-    /// The name by which the first file refers to it.
+    /// The ID by which the source part refers to it.
     pub id: String,
-    /// The last word of its type, such as `comments`.
+    /// The last segment of its type URI, such as `comments`.
     pub kind: String,
-    /// The path of the other file.
+    /// The path of the target part.
     pub path: String,
 }
 
@@ -37,6 +42,7 @@ impl<'b> Package<'b> {
     pub fn open(bytes: &'b [u8]) -> Result<Package<'b>, ReadError> {
         match ZipArchive::new(Cursor::new(bytes)) {
             Ok(archive) => Ok(Package { archive }),
+            // It starts like a ZIP file, so it was probably cut off: the directory is at the end.
             Err(_) if bytes.starts_with(b"PK\x03\x04") => {
                 Err(ReadError::Damaged("its end is missing".to_string()))
             }
@@ -44,18 +50,19 @@ impl<'b> Package<'b> {
         }
     }
 
-    /// The paths of all files.
+    /// Returns the paths of all parts.
     pub fn paths(&self) -> impl Iterator<Item = String> {
         self.archive.file_names().flatten().map(String::from)
     }
 
-    /// The path under which a file is stored. Excel ignores case, and accepts backslashes.
+    /// Returns the path of a part as the archive spells it. Like Excel, ignores case and accepts
+    /// backslashes.
     pub fn find(&self, path: &str) -> Option<String> {
         let is_same = |stored: &String| stored.replace('\\', "/").eq_ignore_ascii_case(path);
         self.paths().find(is_same)
     }
 
-    /// The text of a file.
+    /// Reads a part as UTF-8 text.
     pub fn text(&mut self, path: &str) -> Result<String, ReadError> {
         let damaged = |problem| ReadError::Damaged(format!("its part `{path}` {problem}"));
         let stored = self.find(path).ok_or_else(|| damaged("is missing"))?;
@@ -67,7 +74,7 @@ impl<'b> Package<'b> {
         Ok(text)
     }
 
-    /// The links of a file; those of the whole archive if `path` is empty.
+    /// Reads the relationships of the part at `path`, or those of the package if `path` is empty.
     pub fn relationships(&mut self, path: &str) -> Result<Vec<Relationship>, ReadError> {
         let path = path.replace('\\', "/");
         let (folder, file) = path.split_at(path.rfind('/').map_or(0, |end| end + 1));
@@ -88,14 +95,14 @@ impl<'b> Package<'b> {
         Ok(links.collect())
     }
 
-    /// The path of the file that lists the sheets of an Excel workbook.
+    /// Returns the path of the workbook part, which lists the sheets.
     pub fn workbook(&mut self) -> Result<String, ReadError> {
         let mut links = self.relationships("")?.into_iter();
         let main = links.find(|link| link.kind == "officeDocument");
         Ok(main.map_or("xl/workbook.xml".to_string(), |link| link.path))
     }
 
-    /// The sheets of an Excel workbook: their names, and the paths of their files.
+    /// Returns the name and the part's path of each sheet of an Excel workbook.
     pub fn sheets(&mut self) -> Result<Vec<(String, String)>, ReadError> {
         let path = self.workbook()?;
         let (text, links) = (self.text(&path)?, self.relationships(&path)?);
@@ -112,9 +119,10 @@ impl<'b> Package<'b> {
     }
 }
 
-/// Parses the file at `path`.
+/// Parses the XML of a part. `path` is only used in errors.
 pub fn parse<'t>(path: &str, text: &'t str) -> Result<Document<'t>, ReadError> {
     Document::parse(text).map_err(|error| {
+        // A position in the XML is of no use to an author, so quote the text before the character.
         let forbidden = text.char_indices().find(|(_, it)| is_forbidden(*it));
         ReadError::Damaged(match forbidden {
             Some((at, letter)) => {
@@ -132,12 +140,12 @@ pub fn parse<'t>(path: &str, text: &'t str) -> Result<Document<'t>, ReadError> {
     })
 }
 
-/// Whether XML cannot contain a character.
+/// Returns whether XML 1.0 forbids this character, even as a character reference.
 pub fn is_forbidden(letter: char) -> bool {
     matches!(letter, '\0'..='\u{1f}' | '\u{fffe}' | '\u{ffff}') && !"\t\n\r".contains(letter)
 }
 
-/// The path to which a link in `folder` leads.
+/// Resolves a relationship's target, which is relative to `folder` unless it starts with `/`.
 fn resolve(folder: &str, target: &str) -> String {
     let folder = if target.starts_with('/') { "" } else { folder };
     let mut parts = Vec::new();

@@ -1,28 +1,31 @@
-//! Tells a quoted cell with several lines from a quotation that runs over several slides.
+//! Distinguishes a quoted multi-line cell from a quotation that runs over several slides.
 //!
 //! If a cell has tabs and line breaks in just the right places, each of its lines looks like a
-//! whole row. Other programs read one cell, and so do we, unless the lines have the settings of
-//! slides. Commas leave no such doubt, because texts are full of them.
+//! whole row. Other programs read it as one cell, and so do we, unless the lines have plausible
+//! slide settings in the right columns. Comma-separated tables are never in doubt: text is full of
+//! commas, so quotes there are taken to be CSV quoting.
 
 use crate::header::Column;
 
-/// What people type for yes and no in a column for numbers.
+/// The words that people type for a boolean in a numeric column.
 const FLAGS: [&str; 5] = ["x", "yes", "no", "true", "false"];
 
-/// Whether a row has several lines, each with as many tabs as a whole row.
+/// Returns whether a row has several lines, each with as many tabs as a whole row.
 pub fn is_ambiguous(row: &str, n_columns: usize) -> bool {
     let is_whole = |line: &str| line.matches('\t').count() + 1 == n_columns;
     row.contains('\n') && row.split('\n').all(is_whole)
 }
 
-/// Whether the lines of an ambiguous row are rows of their own. `layout` has the requested column
-/// at each position of the header.
+/// Returns whether the lines of an ambiguous row are separate rows. `layout` has the requested
+/// column at each position of the header.
 pub fn is_several_rows(row: &str, layout: &[Option<Column>]) -> bool {
     let cells = |nth: usize| {
         let lines = row.split('\n');
         lines.map(move |line| line.split('\t').nth(nth).unwrap_or_default().trim())
     };
 
+    // Numbers and scene names must be plausible on every line. Free text proves nothing, except
+    // that an optional column which is empty on every line is unlikely to be a coincidence.
     let mut has_evidence = false;
     for (nth, column) in layout.iter().enumerate() {
         let fits: fn(&str) -> bool = match column {

@@ -1,6 +1,6 @@
-//! Turns a table of Excel or LibreOffice into text, in which every cell keeps its name.
+//! Turns an Excel or OpenDocument spreadsheet into a [`Source`] that remembers each cell's address.
 //!
-//! The text is what the program shows: `99.9%`, not the 0.999 that the file stores.
+//! A cell's text is what the spreadsheet displays: `99.9%`, not the 0.999 that the file stores.
 
 use crate::package::ReadError;
 use crate::shown::Sheet;
@@ -10,15 +10,16 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The endings of the files that this reads.
+/// The file extensions of spreadsheets.
 pub const ENDINGS: [&str; 3] = [".xlsx", ".xlsm", ".ods"];
-/// The sheet that is read if there are several; otherwise, the first one.
+/// The name of the sheet to read. If there is none, the first one is read.
 const SHEET: &str = "slides";
-/// How files of Excel begin that are older, or that have a password.
+/// The signature of an OLE compound file, the container of both `.xls` files and encrypted `.xlsx`
+/// files.
 const OLD: &[u8] = b"\xD0\xCF\x11\xE0";
 
-/// Reads a spreadsheet as people see it who speak `language`. Adds mistakes to `diagnostics`;
-/// `None` if it cannot be read completely.
+/// Reads the sheet with the slides, with numbers formatted for `language`. Reports an error and
+/// returns `None` if any part of the file is unreadable.
 pub fn read(
     path: &str,
     bytes: &[u8],
@@ -65,7 +66,7 @@ pub fn read(
     Some(source)
 }
 
-/// The sheet that is read, if one has any text that people see.
+/// Picks the sheet to read among the visible, non-empty ones: `slides`, or else the first.
 pub fn chosen(sheets: &[Sheet]) -> Option<&Sheet> {
     let mut shown = sheets
         .iter()
@@ -74,12 +75,11 @@ pub fn chosen(sheets: &[Sheet]) -> Option<&Sheet> {
     shown.find(|sheet| is_for_slides(sheet)).or(first)
 }
 
-/// Whether a sheet has the name of the one that is read.
 fn is_for_slides(sheet: &Sheet) -> bool {
     sheet.name.trim().eq_ignore_ascii_case(SHEET)
 }
 
-/// Says why a file cannot be read.
+/// Builds the error for a file that cannot be read as a spreadsheet.
 fn unreadable(path: &str, bytes: &[u8], error: &ReadError) -> Diagnostic {
     let (message, help) = match error {
         ReadError::Damaged(reason) => (
@@ -101,7 +101,8 @@ fn unreadable(path: &str, bytes: &[u8], error: &ReadError) -> Diagnostic {
     Diagnostic::mistake(place, format!("`{path}` {message}")).help(help)
 }
 
-/// The cells of a sheet, each on lines of its own. Rows without any text are left out.
+/// Flattens a sheet into text in which a line feed follows each cell. Skips empty rows, and empty
+/// columns on the left.
 fn text(path: &str, sheet: Option<&Sheet>) -> Source {
     let mut source = Source {
         path: path.to_string(),
@@ -112,7 +113,7 @@ fn text(path: &str, sheet: Option<&Sheet>) -> Source {
 
     let left = sheet.cells.keys().map(|(_, column)| *column).min();
 
-    // Of each row, only the cells up to the last one with a text are there.
+    // Each row ends at its last non-empty cell. The keys are sorted, so the last insert wins.
     let mut rows: BTreeMap<u32, u32> = BTreeMap::new();
     for (row, column) in sheet.cells.keys() {
         rows.insert(*row, *column);

@@ -1,17 +1,18 @@
-//! What the program of a spreadsheet shows, and what a slide cannot show of it.
+//! Sheets and cells as a spreadsheet displays them, independent of the file format, and warnings
+//! about what a slide cannot reproduce.
 
 use diagnostic::Note;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// A sheet as a program shows it. Rows and columns are counted from 0.
+/// A sheet as it is displayed. Rows and columns are 0-based.
 #[derive(Debug, Default)]
 pub struct Sheet {
     /// Its name.
     pub name: String,
-    /// Whether the program does not show it.
+    /// Whether the whole sheet is hidden.
     pub is_hidden: bool,
-    /// The cells that have a text or a note, by row and column.
+    /// The cells that have a text or a warning, by row and column.
     pub cells: BTreeMap<(u32, u32), ShownCell>,
     /// The rows that are hidden or filtered.
     pub hidden_rows: Vec<Range<u32>>,
@@ -19,18 +20,18 @@ pub struct Sheet {
     pub hidden_columns: Vec<Range<u32>>,
 }
 
-/// A cell as a program shows it.
+/// A cell as it is displayed.
 #[derive(Clone, Debug, Default)]
 pub struct ShownCell {
-    /// What stands in it.
+    /// The formatted text.
     pub text: String,
-    /// The number behind the text, if there is one: 0.5 for `50%`.
+    /// The stored number, if it has one: `0.5` for `50%`.
     pub number: Option<String>,
-    /// What the author has to know about it.
+    /// A warning for the author.
     pub note: Option<Note>,
 }
 
-/// A note about a link of a cell, unless its text already has the address.
+/// Returns a warning that a hyperlink is lost, unless the text already contains the address.
 pub fn link_note(text: &str, address: &str) -> Option<Note> {
     let is_written = text.contains(address.trim_end_matches('/'));
     (!is_written).then(|| Note {
@@ -42,7 +43,7 @@ pub fn link_note(text: &str, address: &str) -> Option<Note> {
     })
 }
 
-/// A note about a cell that covers others below it.
+/// Returns the warning for a cell that is merged across rows.
 pub fn merged_note() -> Note {
     Note {
         message: "this cell covers several rows, but only the first one has its text".to_string(),
@@ -50,7 +51,7 @@ pub fn merged_note() -> Note {
     }
 }
 
-/// A note about letters that are raised, lowered or crossed out in a spreadsheet.
+/// Returns the warning for superscript, subscript or strikethrough.
 pub fn marks_note() -> Note {
     Note {
         message: "raised, lowered and crossed-out letters are ordinary ones on the slide"
@@ -59,7 +60,7 @@ pub fn marks_note() -> Note {
     }
 }
 
-/// A note about a formula that no program has calculated yet.
+/// Returns the warning for a formula without a cached result.
 pub fn no_result() -> Note {
     Note {
         message: "the formula in this cell has no result yet".to_string(),

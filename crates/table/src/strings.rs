@@ -1,6 +1,6 @@
-//! Finds the strings of a TOML file, and writes others in their place.
+//! Lists the strings of a TOML file, and computes edits that change its values.
 //!
-//! Everything around a string stays as its author wrote it: comments, order, spaces.
+//! The edits preserve everything else: comments, key order and whitespace.
 
 use crate::keyed::{Placed, escaped};
 use diagnostic::{Place, Source};
@@ -11,19 +11,19 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 use toml_edit::{Array, DocumentMut, InlineTable, Item, Table};
 
-/// A string with the keys that lead to it. The position in a list counts as a key.
+/// A TOML string with its key path. An array index counts as a key.
 #[derive(Clone, Debug)]
 pub struct KeyedString {
-    /// The keys: `scene`, `one`, `story`, `0`, `say`.
+    /// The key path, such as `scene`, `one`, `story`, `0`, `say`.
     pub keys: Vec<String>,
     /// The string.
     pub text: Placed<String>,
 }
 
-/// An edit of a text: what is written instead of a part of it.
+/// A byte range and the text that replaces it.
 pub type Edit = (Range<usize>, String);
 
-/// All strings of a file in their order. Empty if it is not TOML.
+/// Returns all strings of a file in source order, or none if it is not valid TOML.
 pub fn strings(source: &Arc<Source>) -> Vec<KeyedString> {
     let (table, errors) = DeTable::parse_recoverable(&source.text);
     let mut found = Vec::new();
@@ -73,17 +73,19 @@ fn in_value(
     }
 }
 
-/// How a text is written at the place of another string, with the same quotation marks if it can
-/// have them.
+/// Serializes `text` as a replacement for the string at `original`, in the same quoting style if
+/// possible.
 pub fn quoted(text: &str, place: &Place) -> String {
     let before = &place.source.text[place.range.clone()];
+    // Single-quoted strings have no escapes, so they cannot hold every text.
     let may_stay = |mark: &str| {
         let is_control = |letter: char| letter.is_control() && letter != '\n';
         !text.contains(mark) && !text.ends_with('\'') && !text.contains(is_control)
     };
 
     if before.starts_with("\"\"\"") || before.starts_with("'''") {
-        // A line break after the first quotation marks does not belong to the text.
+        // TOML drops a line break right after the opening quotes, so a text that starts with one
+        // needs another.
         let has_break = before[3..].starts_with('\n') || text.starts_with('\n');
         let start = if has_break { "\n" } else { "" };
         if before.starts_with('\'') && may_stay("'''") {
@@ -97,8 +99,8 @@ pub fn quoted(text: &str, place: &Place) -> String {
     format!("\"{}\"", escaped(text, false))
 }
 
-/// The edit that gives a key of a table this value, or removes it. The tables around it are
-/// added if there are none. `None` if something else has one of these keys.
+/// Returns the edit that sets or removes the value at `key_path`, creating parent tables as needed.
+/// Returns `None` if the file is invalid or a parent is not a table.
 pub fn with_key(source: &Source, keys: &[&str], texts: &KeyValue) -> Option<Edit> {
     let mut document: DocumentMut = source.text.parse().ok()?;
     let (last, tables) = keys.split_last()?;
@@ -118,7 +120,7 @@ pub fn with_key(source: &Source, keys: &[&str], texts: &KeyValue) -> Option<Edit
         table.remove(last);
         return Some(difference(&source.text, &document.to_string()));
     };
-    // The comments around the old value stay.
+    // Keep the comments and whitespace around the old value.
     if let Some(Item::Value(old)) = table.get_mut(last) {
         *new.decor_mut() = old.decor().clone();
         *old = new;
@@ -128,21 +130,22 @@ pub fn with_key(source: &Source, keys: &[&str], texts: &KeyValue) -> Option<Edit
     Some(difference(&source.text, &document.to_string()))
 }
 
-/// A table in a file, and what its copy is called.
+/// Describes which table to copy, and under which name.
 pub struct CopiedTable<'a> {
-    /// The file.
+    /// The file to copy from.
     pub source: &'a Source,
-    /// The table around it: `scene`.
+    /// The key of its parent table, such as `scene`.
     pub kind: &'a str,
-    /// Its name.
+    /// The name of the original.
     pub name: &'a str,
     /// The name of the copy.
     pub new: &'a str,
-    /// The keys that the copy does not have.
+    /// The keys to leave out of the copy.
     pub without: &'a [&'a str],
 }
 
-/// The edit that adds the copy of a table to the end of a file. `None` if there is no such table.
+/// Returns the edit that appends a copy of a table to `source`, or `None` if there is no such
+/// table.
 pub fn with_copy(source: &Source, copied: &CopiedTable<'_>) -> Option<Edit> {
     let from: DocumentMut = copied.source.text.parse().ok()?;
     let table = from.get(copied.kind)?.get(copied.name)?;
@@ -167,21 +170,21 @@ pub fn with_copy(source: &Source, copied: &CopiedTable<'_>) -> Option<Edit> {
     Some((end..end, format!("{gap}{}\n", copy.trim())))
 }
 
-/// What a key can have.
+/// A new value for a TOML key.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(untagged)]
 pub enum KeyValue {
     /// `true` or `false`.
     Truth(bool),
-    /// A number.
+    /// An integer.
     Number(i64),
-    /// A text.
+    /// A string.
     Text(String),
-    /// A list of texts.
+    /// A list of strings.
     List(Vec<String>),
-    /// A list of tables, each on a line of its own.
+    /// A list of inline tables, each on its own line.
     Tables(Vec<Vec<(String, KeyValue)>>),
-    /// Nothing: the key is removed.
+    /// No value: removes the key.
     Nothing,
 }
 
@@ -210,7 +213,7 @@ impl KeyValue {
     }
 }
 
-/// The smallest edit that turns one text into another.
+/// Returns one edit that turns `before` into `after`, leaving out their common prefix and suffix.
 pub fn difference(before: &str, after: &str) -> Edit {
     let start: usize = before
         .char_indices()
@@ -236,7 +239,7 @@ mod tests {
     use super::{KeyValue, quoted, strings, with_key};
     use diagnostic::Source;
 
-    /// The file after a text has taken the place of its first string.
+    /// Returns `file` with its first string replaced by `text`.
     fn rewritten(file: &str, text: &str) -> String {
         let source = Source::new("a.toml", file);
         let place = strings(&source).remove(0).text.place;

@@ -1,4 +1,7 @@
-//! The texts of a deck in another language: a table with a text and its translation in each row.
+//! Looks up the texts of a deck in a translation table, which has a text and its translation in
+//! each row.
+//!
+//! Lookups are recorded, so that missing and obsolete translations can be reported after a build.
 
 use crate::change::Change;
 use crate::header::Column;
@@ -11,7 +14,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The columns of the table. The first one is for whoever translates.
+/// The columns of the table. `slide` is only context for the translator.
 pub const COLUMNS: &[Column] = &[
     Column {
         name: "slide",
@@ -35,32 +38,32 @@ pub const COLUMNS: &[Column] = &[
 pub struct Untranslated {
     /// The text.
     pub text: String,
-    /// Where the deck has it, unless it is about the whole deck.
+    /// Its span in the deck, or `None` for a text that belongs to the deck as a whole.
     pub place: Option<Place>,
-    /// Whether the table has a row for it, in which the translation is still empty.
+    /// Whether the table has a row for it, with an empty translation.
     pub is_listed: bool,
 }
 
-/// The texts of a deck in another language.
+/// The translation table of one language.
 #[derive(Debug)]
 pub struct Translation {
-    /// The tag of the language.
+    /// The language tag.
     pub language: String,
     source: Arc<Source>,
     /// The columns of the table in their order.
     columns: Vec<String>,
-    /// What separates the cells of new rows.
+    /// The separator for new rows.
     separator: char,
-    /// All texts in the table, with their translations, which may be empty.
+    /// Each text and its translation, which may be empty, by [`lookup_key`].
     texts: BTreeMap<String, (Placed<String>, Placed<String>)>,
-    /// The texts that the deck has asked for.
+    /// The keys that have been looked up.
     asked: RefCell<BTreeSet<String>>,
-    /// Each request for a text without a translation. There may be several for one text.
+    /// Every failed lookup. A text may occur more than once.
     missing: RefCell<Vec<Untranslated>>,
 }
 
 impl Translation {
-    /// Reads a table. Adds mistakes to `diagnostics`.
+    /// Parses a translation table.
     pub fn read(language: &str, source: &Arc<Source>, diagnostics: &mut Diagnostics) -> Self {
         let table = tsv::read(source, COLUMNS, diagnostics);
         let mut texts = BTreeMap::new();
@@ -76,7 +79,8 @@ impl Translation {
                 continue;
             };
 
-            // Earlier versions have added the same text again and again.
+            // Earlier versions of Synod appended the same text repeatedly, so duplicates are
+            // allowed. The last non-empty translation wins.
             let known = texts
                 .entry(key(&text.value))
                 .or_insert_with(|| (text.clone(), translation.clone()));
@@ -88,7 +92,7 @@ impl Translation {
         Translation {
             texts,
             columns: table.columns,
-            // Rows for other tables are pasted into a spreadsheet, which needs tabs.
+            // New rows for any other format are pasted into a spreadsheet, which needs tabs.
             separator: if source.path.ends_with(".tsv") {
                 table.separator
             } else {
@@ -98,7 +102,7 @@ impl Translation {
         }
     }
 
-    /// No texts yet.
+    /// Creates a table without rows.
     pub fn empty(language: &str, source: &Arc<Source>) -> Translation {
         Translation {
             language: language.to_string(),
@@ -114,7 +118,7 @@ impl Translation {
         }
     }
 
-    /// The translation of a text, if there is one. Without a `place`, it is about the whole deck.
+    /// Looks up a translation, and records the text as used and, if need be, as missing.
     fn of(&self, text: &str, place: Option<&Place>) -> Option<&Placed<String>> {
         let key = key(text);
 
@@ -135,21 +139,21 @@ impl Translation {
         translation
     }
 
-    /// The translation of a text about the whole deck, or else the text itself.
+    /// Translates a text that belongs to the deck as a whole. Falls back on the text itself.
     pub fn text(&self, text: &str) -> String {
         self.of(text, None)
             .map_or(text, |translation| &translation.value)
             .to_string()
     }
 
-    /// The same for a text at this place of the deck.
+    /// Like [`Translation::translate`], for a text at `span` in the deck.
     pub fn text_at(&self, text: &str, place: &Place) -> String {
         self.of(text, Some(place))
             .map_or(text, |translation| &translation.value)
             .to_string()
     }
 
-    /// The same for a name, which may stay as it is.
+    /// Translates a name. Names may stay as they are, so a missing translation is not recorded.
     pub fn name(&self, name: &str) -> String {
         let key = key(name);
         let listed = self.texts.get(&key);
@@ -161,7 +165,8 @@ impl Translation {
         translation.unwrap_or(name).to_string()
     }
 
-    /// The same for a cell.
+    /// Translates a cell. The result's span is in the translation table, so that errors in its
+    /// markup point there.
     pub fn cell<'a>(&'a self, cell: &Cell<'a>) -> Cell<'a> {
         match self.of(cell.text, Some(&cell.place)) {
             Some(Placed { value, place }) => Cell {
@@ -172,13 +177,14 @@ impl Translation {
         }
     }
 
-    /// The translation of a text in the table, which may be empty. `None` if the text is not there.
+    /// Returns the table's translation of `text`, which may be empty, without recording the lookup.
     pub fn known(&self, text: &str) -> Option<&str> {
         let listed = self.texts.get(&key(text));
         listed.map(|(_, translation)| translation.value.as_str())
     }
 
-    /// The texts that have no translation, sorted by `order`. Each of them is there once.
+    /// Returns the distinct texts that were looked up and have no translation, sorted by
+    /// `sort_key`.
     pub fn missing<T: Ord>(&self, order: impl Fn(&Untranslated) -> T) -> Vec<Untranslated> {
         let mut missing = self.missing.borrow().clone();
         missing.sort_by_cached_key(order);
@@ -188,7 +194,8 @@ impl Translation {
         missing
     }
 
-    /// Reports texts without a translation, and translations of texts that the deck does not have.
+    /// Warns about missing translations, and about translations of texts that the deck no longer
+    /// has.
     pub fn advise(&self, diagnostics: &mut Diagnostics) {
         let missing = self.missing(|_| ());
         let asked = self.asked.borrow();
@@ -221,7 +228,8 @@ impl Translation {
         unasked.sort_by_key(|(_, (text, _))| text.place.range.start);
 
         for (nth, (key, (text, _))) in unasked.into_iter().enumerate() {
-            // To compare each text with every other one takes long, and only the first are shown.
+            // Comparing every pair of texts is slow, so only suggest for the warnings that get
+            // printed.
             let others = missing.iter().filter(|_| nth < DRAWN_MAX);
             let help = match suggest::nearest(key, others.map(|one| one.text.as_str())) {
                 Some(now) => format!("it is now `{}`", short(now)),
@@ -232,12 +240,12 @@ impl Translation {
         }
     }
 
-    /// The first row of the table.
+    /// Returns the header line, tab-separated.
     pub fn header(&self) -> String {
         self.columns.join("\t") + "\n"
     }
 
-    /// A row for a text, to which somebody can add the translation. `slide` says where it is.
+    /// Formats a new row for `text` with an empty translation. `slide` says where the text occurs.
     pub fn row(&self, text: &str, slide: &str) -> String {
         let text = apostrophe::protect(text);
         let cell = |column: &String| match column.split(':').next().unwrap_or_default().trim() {
@@ -253,7 +261,7 @@ impl Translation {
     }
 }
 
-/// The change that gives a text this translation: in its row, or in a new one at the end.
+/// Returns the change that sets the translation of `text`, in its row or in a new last row.
 pub fn change(source: &Arc<Source>, text: &str, translation: &str) -> Change {
     let table = tsv::read(source, COLUMNS, &mut Diagnostics::new());
     let cell = |nth: usize, column| {
@@ -263,6 +271,7 @@ pub fn change(source: &Arc<Source>, text: &str, translation: &str) -> Change {
 
     let rows = 0..table.rows.len();
     let rows: Vec<usize> = rows.filter(|nth| cell(*nth, 1) == key(text)).collect();
+    // Among duplicates, edit the row that `Translation::parse` uses.
     let filled = rows.iter().rfind(|nth| !cell(**nth, 2).is_empty());
     match filled.or(rows.first()) {
         Some(row) => Change::Cell {
@@ -280,15 +289,15 @@ pub fn change(source: &Arc<Source>, text: &str, translation: &str) -> Change {
     }
 }
 
-/// A text as it is looked up. Spaces around it and at the end of lines make no difference, and
-/// neither does the way in which a table writes line breaks, tabs and spaces.
+/// Normalizes a text for lookup. Ignores whitespace around it and at line ends, and the different
+/// ways in which tables store line breaks, tabs and spaces.
 fn key(text: &str) -> String {
     let text = cells::breakable(text).replace("<br>", "\n");
     let lines: Vec<&str> = text.trim().lines().map(str::trim_end).collect();
     lines.join("\n").replace('\t', " ")
 }
 
-/// Whether there is anything to translate in a text, besides values in braces.
+/// Returns whether a text has any letters outside `{placeholders}`.
 fn has_words(text: &str) -> bool {
     let mut parts = text.split('{').enumerate().map(|(nth, part)| match nth {
         0 => part,

@@ -1,7 +1,8 @@
-//! Turns a table with a header of typed columns into rows of cells with their places.
+//! Parses a table with a header of typed columns into rows of cells with spans.
 //!
-//! The header names columns as `name:type` or `name`, in any order. Cells are separated by tabs, or
-//! else by commas, semicolons or `|`. Empty rows and columns without a name are left out.
+//! The header names columns as `name:type` or `name`, in any order. Cells are separated by tabs,
+//! commas, semicolons or `|`, or come from a spreadsheet. Empty rows and unnamed columns are
+//! skipped.
 
 use crate::cells::{self, WrittenCell};
 use crate::header::{self, Column, Header};
@@ -21,13 +22,13 @@ pub const CELL_BYTES_MAX: usize = 65_536;
 pub struct Table {
     /// The text that the cells point into.
     pub source: Arc<Source>,
-    /// The names of its columns, in their order.
+    /// The cells of the header, in lower case and with their types, if any.
     pub columns: Vec<String>,
-    /// The rows, in the order of the lines.
+    /// The rows, in file order.
     pub rows: Vec<Row>,
-    /// What separates its cells, unless it is in a spreadsheet.
+    /// The cell separator. Meaningless for a spreadsheet.
     pub(crate) separator: char,
-    /// Where its header begins.
+    /// The offset of the header in the source.
     pub(crate) start: usize,
     /// The requested column at each position of the header.
     pub(crate) layout: Vec<Option<Column>>,
@@ -38,23 +39,23 @@ pub struct Table {
 pub struct Row {
     /// One cell per requested column, in that order; `None` if an optional column is missing.
     cells: Vec<Option<WrittenCell>>,
-    /// Where it begins.
+    /// Its offset in the source.
     pub(crate) start: usize,
     /// Whether a spreadsheet hides it.
     pub is_hidden: bool,
 }
 
-/// One cell: its text and its place.
+/// The text of a cell, with its span.
 #[derive(Clone, Debug)]
 pub struct Cell<'a> {
     /// The text, without quotes around it.
     pub text: &'a str,
-    /// The place of the whole cell.
+    /// The span of the whole cell, including any quotes.
     pub place: Place,
 }
 
 impl Cell<'_> {
-    /// The place of a range of the text.
+    /// Maps a range of [`Cell::text`] to a span in the source.
     pub fn place_of(&self, range: Range<usize>) -> Place {
         let Place {
             source,
@@ -64,8 +65,9 @@ impl Cell<'_> {
             return source.place(written.start + range.start..written.start + range.end);
         }
 
-        // The file has all letters of the text in the same order, but there may be others between
-        // them: quotes, or an escape sequence.
+        // The source has quotes or escape sequences that the text lacks, so offsets differ. Align
+        // the two by looking a short way ahead for each character. One that is not found, because
+        // it is written as an escape sequence, is assumed to be at the cursor.
         let file = &source.text[..written.end];
         let mut next = written.start;
         let mut place = written.end..written.end;
@@ -86,11 +88,11 @@ impl Cell<'_> {
     }
 }
 
-/// The maximum number of characters between two letters of a text that do not belong to it.
+/// How far [`Cell::subspan`] looks ahead in the source for the next character of the text.
 const BETWEEN_LETTERS_MAX: usize = 8;
 
 impl Table {
-    /// Where the header names a column, if it does.
+    /// Returns the span of a column's header cell, if the table has that column.
     pub fn heading(&self, column: &str) -> Option<Place> {
         let is_named = |name: &String| name.split(':').next().map(str::trim) == Some(column);
         let nth = self.columns.iter().position(is_named)?;
@@ -98,7 +100,8 @@ impl Table {
         Some(self.source.place(cells.get(nth)?.range.clone()))
     }
 
-    /// All cells of the row that begins at `start`, also those in columns that nobody requested.
+    /// Splits the row at offset `start` into cells, including those of columns that were not
+    /// requested.
     pub(crate) fn written(&self, start: usize) -> Vec<WrittenCell> {
         if !self.source.cells.is_empty() {
             return cells::row_of_sheet(&self.source, start);
@@ -106,6 +109,8 @@ impl Table {
 
         let file = &self.source.text;
         let cells = cells::row(file, start, self.separator);
+        // Quotes that span lines may be a quotation across several slides rather than one cell. If
+        // so, only the first line is this row.
         let is_several_rows = self.ambiguous(&cells).is_some_and(|row| {
             cells.len() != self.layout.len() || quotation::is_several_rows(row, &self.layout)
         });
@@ -116,15 +121,15 @@ impl Table {
         }
     }
 
-    /// The text of a row, if each of its lines could also be a row of its own.
+    /// Returns the source text of a multi-line row if each of its lines could also be a whole row.
     fn ambiguous(&self, cells: &[WrittenCell]) -> Option<&str> {
         let row = &self.source.text[cells[0].range.start..cells[cells.len() - 1].range.end];
         let has_tabs = self.separator == '\t' && self.source.cells.is_empty();
         (has_tabs && quotation::is_ambiguous(row, self.layout.len())).then_some(row)
     }
 
-    /// The cell of `row` in the `nth` requested column; `None` if the table does not have that
-    /// column.
+    /// Returns the cell of `row` in the requested column at `column_index`, or `None` if the table
+    /// lacks that column.
     pub fn cell<'a>(&'a self, row: &'a Row, nth: usize) -> Option<Cell<'a>> {
         let cell = row.cells[nth].as_ref()?;
         let text = cell.text(&self.source.text);
@@ -135,12 +140,12 @@ impl Table {
     }
 }
 
-/// Reads a table. Leaves out rows that do not match the header. Adds mistakes to `diagnostics`.
+/// Parses a table. Rows that do not match the header are reported and skipped.
 pub fn read(source: &Arc<Source>, columns: &[Column], diagnostics: &mut Diagnostics) -> Table {
     reader::read(source, diagnostics, |reader| table(reader, columns))
 }
 
-/// The rows of a file.
+/// Parses the header and the rows, and reports errors to `reader`.
 fn table(reader: &Reader, columns: &[Column]) -> Table {
     let file = &reader.source.text;
     let is_sheet = !reader.source.cells.is_empty();
@@ -205,7 +210,7 @@ fn table(reader: &Reader, columns: &[Column]) -> Table {
     }
     tell_untabbed(reader, &untabbed);
 
-    // Only the first text in a column without a name is reported: the remedy is the same for all.
+    // Only the first cell in an unnamed column is reported, because the fix is the same for all.
     if let Some(range) = nameless {
         let warning = Diagnostic::warning(reader.place(range), "this column has no name");
         let help = "name it in the first row, like `notes:string`, or remove it";
@@ -218,8 +223,8 @@ fn table(reader: &Reader, columns: &[Column]) -> Table {
     table
 }
 
-/// Whether a row is only there for the layout. Warns about the backticks of a code fence, which are
-/// copied with a table from a chat or a Markdown file.
+/// Returns whether a row has no content: it is blank, a Markdown delimiter row, or a code fence.
+/// Warns about a fence, which gets copied along with a table from a chat or a Markdown file.
 fn is_left_out(reader: &Reader, separator: char, cells: &[WrittenCell]) -> bool {
     let file = &reader.source.text;
     let mut filled = cells.iter().filter(|cell| !cell.is_blank(file));
@@ -236,7 +241,8 @@ fn is_left_out(reader: &Reader, separator: char, cells: &[WrittenCell]) -> bool 
     separator == '|' && is_line(file, cells)
 }
 
-/// Whether a text begins or ends a block of code in Markdown. It may name a language.
+/// Returns whether `text` is a Markdown code fence: three or more backticks or tildes, and an
+/// optional language.
 fn is_fence(text: &str) -> bool {
     let text = text.trim();
     let language = text.trim_start_matches(['`', '~']);
@@ -257,7 +263,7 @@ fn warn_if_ambiguous(reader: &Reader, table: &Table, cells: &[WrittenCell]) {
     }
 }
 
-/// Whether a row consists of dashes. In Markdown, there is one below the header.
+/// Returns whether a row is the `|---|:-:|` line below the header of a Markdown table.
 fn is_line(file: &str, cells: &[WrittenCell]) -> bool {
     let mut texts = cells.iter().map(|cell| cell.text(file).trim());
     texts.all(|text| text.trim_matches(['-', ':']).is_empty())
@@ -278,7 +284,8 @@ fn tell_empty(reader: &Reader, header: Option<&Header>, columns: &[Column]) {
     }
 }
 
-/// Whether some cells of a row seem to be separated by spaces.
+/// Guesses whether a row of a tab-separated table uses spaces instead: it is a single cell of
+/// several words, or it has too few cells and a run of three spaces.
 fn has_no_tabs(file: &str, header: &Header, cells: &[WrittenCell]) -> bool {
     let words = || cells[0].text(file).split_whitespace();
     let is_one = cells.len() == 1 && header.names.len() > 1 && words().nth(1).is_some();
@@ -288,7 +295,7 @@ fn has_no_tabs(file: &str, header: &Header, cells: &[WrittenCell]) -> bool {
     header.separator == '\t' && (is_one || has_gaps)
 }
 
-/// Reports all rows with cells separated by spaces as one mistake.
+/// Reports all space-separated rows as one error.
 fn tell_untabbed(reader: &Reader, rows: &[Range<usize>]) {
     let Some(first) = rows.first() else { return };
     let label = match rows.len() - 1 {
@@ -302,21 +309,23 @@ fn tell_untabbed(reader: &Reader, rows: &[Range<usize>]) {
     reader.report(mistake.help(help));
 }
 
-/// The first cell of a row that has a text but is in a column without a name.
+/// Returns the range of the first non-blank cell that is in an unnamed column.
 fn unnamed(file: &str, header: &Header, cells: &[WrittenCell]) -> Option<Range<usize>> {
     let mut cells = cells.iter().zip(&header.names);
     let unnamed = cells.find(|(cell, name)| name.is_empty() && !cell.is_blank(file));
     unnamed.map(|(cell, _)| cell.range.clone())
 }
 
-/// The cells of a row; `None`, with a mistake, if it does not match the header.
+/// Maps the cells of a row to the requested columns. Returns `None` if the row does not match the
+/// header.
 fn read_row(
     reader: &Reader,
     header: &Header,
     columns: &[Column],
     cells: &[WrittenCell],
 ) -> Option<Row> {
-    // The rows may already have the cells of a column that the header lacks.
+    // The header error is already reported. The rows may well have a cell for the missing column,
+    // so checking them would only add noise.
     if !header.readable {
         return None;
     }
@@ -324,7 +333,8 @@ fn read_row(
     let file = &reader.source.text;
     let end = cells[cells.len() - 1].range.end;
 
-    // Some programs leave out empty cells at the end of a row. Only a text may be empty.
+    // Some programs omit empty cells at the end of a row. That is fine unless one is a required
+    // number.
     let mut needed = columns
         .iter()
         .zip(&header.positions)
@@ -360,7 +370,8 @@ fn read_row(
     let mut row = Vec::with_capacity(columns.len());
     for (column, at) in columns.iter().zip(&header.positions) {
         row.push(at.map(|at| match cells.get(at).cloned() {
-            // A missing cell lies at the end of the last one, and must not get its number.
+            // An omitted cell gets the offset where the last cell ends. Looking up a stored number
+            // there would find that of the last cell.
             None => WrittenCell::empty(end),
             Some(cell) if column.kind == "string" => cell,
             Some(cell) => cell.as_number(&reader.source),
@@ -380,7 +391,7 @@ fn wrong_count(header: &Header, cells: &[WrittenCell]) -> String {
     format!("expected {expected} but found {}", cells.len())
 }
 
-/// Whether no cell is longer than a slide can be; reports those that are.
+/// Reports cells over [`CELL_BYTES_MAX`], and returns whether there are none.
 fn are_short(reader: &Reader, cells: &[WrittenCell]) -> bool {
     let mut are_short = true;
     for cell in cells {
@@ -395,8 +406,8 @@ fn are_short(reader: &Reader, cells: &[WrittenCell]) -> bool {
     are_short
 }
 
-/// Warns if the text of a cell is not what its author wanted. In a column that nobody reads, that
-/// makes no difference.
+/// Warns about cells that a spreadsheet has mangled, or that will look different on the slide. Only
+/// requested columns are checked.
 fn tell_changed(reader: &Reader, header: &Header, cells: &[WrittenCell]) {
     for nth in header.positions.iter().flatten() {
         let Some(cell) = cells.get(*nth) else {
@@ -420,11 +431,12 @@ fn tell_changed(reader: &Reader, header: &Header, cells: &[WrittenCell]) {
     }
 }
 
-/// What spreadsheets write if a look-up finds nothing, in the languages that Synod has words in.
+/// The "not available" error of spreadsheets, in the languages that Synod ships with. Unlike the
+/// other errors, it does not end in `?` or `!`.
 const NOT_FOUND: [&str; 3] = ["#N/A", "#NV", "#N/D"];
 
-/// Whether a spreadsheet has written this in place of a result, in whatever language: `#NAME?`,
-/// `#WERT!`, `#¿NOMBRE?`, `Err:502`.
+/// Returns whether `text` is the error value of a formula, in any language: `#NAME?`, `#WERT!`,
+/// `#¿NOMBRE?`, or LibreOffice's `Err:502`.
 fn is_failed_formula(text: &str) -> bool {
     let text = text.trim();
     let inner = text

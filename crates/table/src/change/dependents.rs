@@ -1,6 +1,6 @@
-//! Finds the formulas of a workbook whose stored results are out of date when some cells change.
+//! Finds the formulas of a workbook whose cached results become stale when some cells change.
 //!
-//! In case of doubt, a formula depends on a cell.
+//! The analysis is conservative: when in doubt, a formula depends on a cell.
 
 use super::formula::{self, Area, Reference};
 use super::shift;
@@ -11,13 +11,13 @@ use roxmltree::{Document, Node};
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-/// How deeply names may refer to other names. They may also do so in a circle.
+/// How deeply defined names are expanded. They can refer to each other, even in a cycle.
 const DEPTH_MAX: usize = 4;
 
-/// A rectangle of cells in a sheet. Rows and columns are counted from 1.
+/// A rectangle of cells in a named sheet. Rows and columns are 1-based.
 #[derive(Clone, Debug)]
 pub struct Block {
-    /// The name of the sheet, in small letters.
+    /// The name of the sheet in lower case, because Excel ignores case there.
     pub sheet: String,
     pub rows: RangeInclusive<u32>,
     pub columns: RangeInclusive<u32>,
@@ -25,15 +25,16 @@ pub struct Block {
 
 /// A cell with a formula.
 pub struct Formula {
-    /// The file of its sheet.
+    /// The path of its sheet in the archive.
     pub path: String,
-    /// The cells that hold its results. The first one is its own.
+    /// The cells that hold its results, starting with its own. An array formula has several.
     pub results: Block,
     /// The cells that it reads; `None` if these could be any.
     inputs: Option<Vec<Block>>,
 }
 
-/// What the names of ranges and tables stand for. Each sheet may have its own meaning of a name.
+/// The references that each defined name or table stands for. A name can be defined once per sheet;
+/// its definitions are merged.
 type Names = BTreeMap<String, Vec<Reference>>;
 
 impl Block {
@@ -55,7 +56,7 @@ impl Block {
     }
 }
 
-/// The formulas that depend on these cells, directly or through other formulas.
+/// Returns the formulas that depend on the `changed` cells, directly or through other formulas.
 pub fn find(package: &mut Package<'_>, mut changed: Vec<Block>) -> Result<Vec<Formula>, ReadError> {
     let sheets = package.sheets()?;
     let names = names(package, &sheets)?;
@@ -65,6 +66,7 @@ pub fn find(package: &mut Package<'_>, mut changed: Vec<Block>) -> Result<Vec<Fo
         others.extend(formulas(&parse(path, &text)?, sheet, path, &names));
     }
 
+    // Each formula leaves `remaining` when it is found, so this ends even with circular references.
     let mut dependents = Vec::new();
     while let Some(block) = changed.pop() {
         let found = others.extract_if(.., |formula| {
@@ -79,6 +81,7 @@ pub fn find(package: &mut Package<'_>, mut changed: Vec<Block>) -> Result<Vec<Fo
     Ok(dependents)
 }
 
+/// Reads the workbook's defined names, and the names and ranges of its tables.
 fn names(package: &mut Package<'_>, sheets: &[(String, String)]) -> Result<Names, ReadError> {
     let mut names = Names::new();
     let path = package.workbook()?;
@@ -108,10 +111,11 @@ fn names(package: &mut Package<'_>, sheets: &[(String, String)]) -> Result<Names
     Ok(names)
 }
 
-/// The formulas of a sheet.
+/// Reads the formulas of a sheet, which are in the `<f>` elements of its cells.
 fn formulas(document: &Document<'_>, sheet: &str, path: &str, names: &Names) -> Vec<Formula> {
     let mut formulas = Vec::new();
-    // A formula that is filled into several cells is written only in the first one.
+    // A formula that was filled into several cells is stored only in the first. The others have an
+    // empty `<f>` with the same shared index, `si`, and their relative references are shifted.
     let mut shared = BTreeMap::new();
     for (row, cells) in excel::rows(document) {
         for (column, cell) in shift::cells(cells) {
@@ -143,7 +147,8 @@ fn formulas(document: &Document<'_>, sheet: &str, path: &str, names: &Names) -> 
     formulas
 }
 
-/// The cells that the formula in `own` fills.
+/// Returns the cells that the formula in `own_cell` fills. For an array formula, `ref` is that
+/// range. For a shared formula, it only says which cells share it.
 fn results(formula: Node<'_, '_>, own: Block) -> Block {
     let area = formula.attribute("ref").and_then(Area::parse);
     match area.filter(|_| formula.attribute("t") != Some("shared")) {
@@ -152,7 +157,7 @@ fn results(formula: Node<'_, '_>, own: Block) -> Block {
     }
 }
 
-/// The cells that the references of the formula in `own` mean; `None` if these could be any.
+/// Resolves the references of a formula to ranges. Returns `None` if it could read any cell.
 fn inputs(
     references: &[Reference],
     own: &Block,

@@ -1,11 +1,11 @@
-//! Keeps the tables and filters of Excel in step with the header of the slides.
+//! Keeps Excel's tables and filters consistent with the header row.
 
 use super::formula::Area;
 use super::shift;
 use super::xml::{Edits, attribute, children, edited, escaped};
 use roxmltree::Document;
 
-/// A table in which a column has another name: it repeats what is in its header.
+/// Renames a column in the XML of a table part, which repeats the names in the header cells.
 pub fn rename_column(text: &str, old: &str, name: &str) -> String {
     let Ok(document) = Document::parse(text) else {
         return text.to_string();
@@ -17,8 +17,9 @@ pub fn rename_column(text: &str, old: &str, name: &str) -> String {
     edited(text, 0..text.len(), edits.collect())
 }
 
-/// A table, or a sheet with a filter, that includes a new column if its header is right beside it.
-/// Otherwise sorting would separate the new cells from their rows. Both numbers count from 1.
+/// Extends each table or filter in `xml` by a new column, if the new header cell is directly to its
+/// right. Otherwise sorting would separate the new cells from their rows. `header_row` and `column`
+/// are 1-based.
 pub fn add_column(text: &str, row: u32, column: u32, name: &str) -> String {
     let Ok(document) = Document::parse(text) else {
         return text.to_string();

@@ -1,26 +1,31 @@
-//! Turns a formula of Excel into the cells and names that it refers to.
+//! Extracts the cell references and names from an Excel formula in A1 notation.
+//!
+//! This is a tokenizer, not a parser: callers only need to know what a formula may read, and where
+//! its references are in the text.
 
 use diagnostic::SheetCell;
 use std::fmt;
 use std::ops::{Range, RangeInclusive};
 
-/// The number of rows in a sheet.
+/// The number of rows in an Excel sheet.
 pub const ROWS_MAX: u32 = 1 << 20;
-/// The number of columns in a sheet.
+/// The number of columns in an Excel sheet.
 pub const COLUMNS_MAX: u32 = 1 << 14;
 /// The functions that can read cells which their formula does not name.
 const INDIRECT: [&str; 2] = ["INDIRECT", "OFFSET"];
 
-/// Something from which a formula gets values.
+/// An input of a formula.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reference {
-    /// Cells in the named sheet, or else in that of the formula. `span` is where `area` is written.
+    /// Cells in `sheet`, or else in the formula's own sheet. `span` is the range of `area` in the
+    /// formula.
     Cells {
         sheet: Option<String>,
         area: Area,
         span: Range<usize>,
     },
-    /// A named range or a table, in small letters; maybe only the row in which the formula is.
+    /// A defined name or a table, in lower case. `is_own_row` is set for `Table[@Column]` and its
+    /// stored form, `Table[[#This Row],[Column]]`.
     Name { name: String, is_own_row: bool },
     /// Cells that are only known when the formula is calculated.
     Unknown,
@@ -40,18 +45,20 @@ pub struct Corner {
     pub row: Option<Index>,
 }
 
-/// The number of a row or a column, from 1.
+/// A 1-based row or column number in a reference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Index {
     pub number: u32,
-    /// Whether it has a `$`, and so stays the same where the formula is copied.
+    /// Whether it has a `$`, and so stays the same when the formula is copied.
     pub is_absolute: bool,
 }
 
 impl Area {
+    /// Parses a reference in A1 notation, without a sheet name.
     pub fn parse(text: &str) -> Option<Area> {
         let (first, last) = text.split_once(':').unwrap_or((text, text));
         let (first, last) = (Corner::parse(first)?, Corner::parse(last)?);
+        // Without a colon, `A` would be a name and `1` a number.
         let is_cell = |corner: Corner| corner.column.is_some() && corner.row.is_some();
         (text.contains(':') || is_cell(first)).then_some(Area { first, last })
     }
@@ -64,7 +71,7 @@ impl Area {
         between(self.first.column, self.last.column, COLUMNS_MAX)
     }
 
-    /// The area that a formula means after it has been copied so far down and to the right.
+    /// Returns the range that this one becomes when its formula is copied by this offset.
     pub fn copied(mut self, down: i64, right: i64) -> Area {
         for corner in [&mut self.first, &mut self.last] {
             corner.row = corner.row.map(|row| row.copied(down, ROWS_MAX));
@@ -74,6 +81,8 @@ impl Area {
     }
 }
 
+/// Returns the rows or columns between two corners, in either order. A missing end extends to the
+/// edge of the sheet.
 fn between(first: Option<Index>, last: Option<Index>, max: u32) -> RangeInclusive<u32> {
     let first = first.map_or(1, |index| index.number);
     let last = last.map_or(max, |index| index.number);
@@ -106,6 +115,7 @@ impl Corner {
         }
 
         let letters = rest.strip_prefix('$').unwrap_or(rest);
+        // Columns count in base 26 with A = 1. Base 36 maps A to 10, and ignores case.
         let number = letters.chars().try_fold(0_u32, |number, letter| {
             let digit = letter.to_digit(36)?.checked_sub(10)?;
             number.checked_mul(26)?.checked_add(digit + 1)
@@ -137,7 +147,8 @@ impl Index {
         })
     }
 
-    /// As in Excel, what leaves the sheet on one side comes back on the other.
+    /// Moves a relative coordinate by `distance`. As in Excel, it wraps around at the edges of the
+    /// sheet.
     pub fn copied(self, distance: i64, max: u32) -> Index {
         let distance = if self.is_absolute { 0 } else { distance };
         let number = (i64::from(self.number) - 1 + distance).rem_euclid(i64::from(max)) + 1;
@@ -148,7 +159,7 @@ impl Index {
     }
 }
 
-/// The name of a cell, such as `B7`. Rows and columns are counted from 1.
+/// Returns the address of a cell, such as `B7`. Row and column are 1-based.
 pub fn cell_name(row: u32, column: u32) -> String {
     let cell = SheetCell {
         row: row.saturating_sub(1),
@@ -158,7 +169,7 @@ pub fn cell_name(row: u32, column: u32) -> String {
     cell.name()
 }
 
-/// The references of a formula, in their order.
+/// Returns the references in a formula, in order.
 pub fn references(formula: &str) -> Vec<Reference> {
     let mut references = Vec::new();
     let mut sheet = None;
@@ -169,6 +180,8 @@ pub fn references(formula: &str) -> Vec<Reference> {
         let (token, after) = (&formula[span.clone()], &formula[span.end..]);
         next = span.end;
 
+        // A token before `!` is the sheet of the next reference, except in an error such as
+        // `#REF!`.
         if after.starts_with('!') && !formula[..span.start].ends_with('#') {
             let quoted = token
                 .strip_prefix('\'')
@@ -182,7 +195,7 @@ pub fn references(formula: &str) -> Vec<Reference> {
     references
 }
 
-/// What a word refers to, if anything. `after` is the rest of its formula.
+/// Classifies a word of a formula. `after` is the text that follows it.
 fn reference(
     word: &str,
     after: &str,
@@ -190,13 +203,15 @@ fn reference(
     span: Range<usize>,
 ) -> Option<Reference> {
     let is_indirect = INDIRECT.iter().any(|name| name.eq_ignore_ascii_case(word));
+    // A function call. In `A1:INDEX(…)`, the function computes one end of a range.
     if after.starts_with('(') {
         return (is_indirect || word.contains(':')).then_some(Reference::Unknown);
     }
-    // Several sheets at once: `One:Three!A1`.
+    // A 3D reference, which spans several sheets: `One:Three!A1`.
     if sheet.as_ref().is_some_and(|sheet| sheet.contains(':')) {
         return Some(Reference::Unknown);
     }
+    // Before `[`, the word is the name of a table, even if it looks like a cell.
     if let Some(area) = Area::parse(word).filter(|_| !after.starts_with('[')) {
         return Some(Reference::Cells { sheet, area, span });
     }
@@ -215,7 +230,8 @@ fn is_in_word(letter: char) -> bool {
     letter.is_alphanumeric() || "$:_.\\".contains(letter)
 }
 
-/// The length of the word, the quotation, the brackets or the sign with which a text begins.
+/// Returns the length of the first token: a quoted string, a bracketed group, a word, or a single
+/// character.
 fn token_length(text: &str) -> usize {
     let Some(first) = text.chars().next() else {
         return 0;
@@ -223,7 +239,7 @@ fn token_length(text: &str) -> usize {
     let mut depth = 0;
     let mut letters = text.char_indices();
     let end = match first {
-        // A doubled quote closes the quotation and opens it again.
+        // A doubled quote is an escape, so the string ends after an even number of quotes.
         '"' | '\'' => letters.find(|(_, letter)| {
             let is_over = depth > 0 && depth % 2 == 0 && *letter != first;
             depth += i32::from(*letter == first);

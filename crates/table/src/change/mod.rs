@@ -1,8 +1,8 @@
-//! Turns a table and a change to it into the table that its author could have typed.
+//! Applies a change to a table file, as its author would have typed it.
 //!
-//! Only the changed cell or row is written; everything around it keeps its bytes. Each format has
-//! ways to write a text, and none is right for every table. So whatever has been written is read
-//! again, and the first way counts after which the table says exactly what it should.
+//! Only the changed cell or row is rewritten; everything else keeps its bytes. A text can be
+//! encoded in several ways, and none works for every table. So the writers try them in order of
+//! preference, parse the result, and keep the first one that has exactly the expected content.
 
 mod dependents;
 mod excel_table;
@@ -17,59 +17,60 @@ use crate::tsv::{self, Table};
 use crate::{cells, sheet};
 use diagnostic::Source;
 
-/// A change to a table. Rows are counted as in [`Table::rows`], and columns are called as in the
+/// A change to a table. Rows are indices into [`Table::rows`], and columns are named as in the
 /// header, without their type.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// A cell gets another text. If the table does not have this column, it is added at the end.
+    /// Sets the text of a cell. A column that the table lacks is appended.
     Cell {
         /// The row of the cell.
         row: usize,
         /// The column of the cell.
         column: String,
-        /// What the cell says from now on.
+        /// The new text.
         text: String,
     },
-    /// A row moves.
+    /// Moves a row.
     Move {
-        /// Where it is.
+        /// Its current index.
         row: usize,
-        /// Where it will be.
+        /// Its index after the move.
         to: usize,
     },
-    /// A row is removed.
+    /// Removes a row.
     Remove {
         /// The row.
         row: usize,
     },
-    /// A row is no longer hidden by its spreadsheet.
+    /// Unhides a row of a spreadsheet.
     Unhide {
         /// The row.
         row: usize,
     },
-    /// There is a new row.
+    /// Inserts a row.
     Insert {
-        /// Where it will be.
+        /// The index of the new row.
         at: usize,
         /// Its texts by column. Columns that the table lacks are added, unless their text is empty.
         cells: Vec<(String, String)>,
     },
-    /// A column gets another name, and keeps its type.
+    /// Renames a column, keeping its type.
     Rename {
-        /// The name that it has.
+        /// The old name.
         column: String,
-        /// The name that it will have.
+        /// The new name.
         name: String,
     },
 }
 
-/// The bytes of a table after a change. `columns` are those that its reader requests.
+/// Applies `change` to a table file and returns its new bytes. `columns` are the columns that the
+/// table is parsed with.
 ///
 /// A line break becomes `<br>` in a table that has one line per row, and a tab becomes a space.
 ///
 /// # Errors
 ///
-/// If the table cannot be changed like that, a sentence says what its author can do.
+/// If the change cannot be made. The message tells the author what to do instead.
 pub fn changed(
     path: &str,
     bytes: &[u8],
@@ -121,7 +122,7 @@ pub fn changed(
     ))
 }
 
-/// What a writer has to do.
+/// A change, with everything that a writer needs to apply and verify it.
 struct Task<'a> {
     path: &'a str,
     bytes: &'a [u8],
@@ -133,19 +134,19 @@ struct Task<'a> {
 }
 
 impl Task<'_> {
-    /// Whether a table says what it should.
+    /// Returns whether `candidate` parses to exactly the expected content.
     fn is_done(&self, written: &[u8]) -> bool {
         let table = read(self.path, written, self.columns);
         table.is_some_and(|table| Content::of(&table) == *self.after)
     }
 
-    /// The type of a column, as a header has it.
+    /// Returns the type of a column, which is `string` if it is unknown.
     fn kind(&self, column: &str) -> &'static str {
         let known = self.columns.iter().find(|known| known.name == column);
         known.map_or("string", |known| known.kind)
     }
 
-    /// The cells of the header that change, each with its column.
+    /// Returns the position and new text of each header cell that changes.
     fn header(&self) -> Vec<(usize, String)> {
         let source = &self.table.source;
         let cells = self.table.written(self.table.start);
@@ -158,6 +159,7 @@ impl Task<'_> {
                 continue;
             }
             let written = cells.get(nth).map_or("", |cell| cell.text(&source.text));
+            // A renamed column keeps its type. A new one only gets a type if others have one.
             let kind = match written.split_once(':') {
                 Some((_, kind)) => format!(":{kind}"),
                 None if old.is_empty() && has_types => format!(":{}", self.kind(name)),
@@ -168,7 +170,7 @@ impl Task<'_> {
         changed
     }
 
-    /// The cells that a change writes into one row, each with its column.
+    /// Returns the position and new text of each cell that the change writes, sorted by position.
     fn cells(&self) -> Vec<(usize, String)> {
         let named: Vec<(String, String)> = match self.change {
             Change::Cell { column, text, .. } => vec![(column.clone(), text.clone())],
@@ -188,12 +190,12 @@ impl Task<'_> {
     }
 }
 
-/// What a table says.
+/// The content of a table, independent of how the file encodes it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Content {
     /// The names of its columns, without their types.
     columns: Vec<String>,
-    /// The texts of its rows, without empty ones at the end.
+    /// The cells of each row, without trailing empty ones.
     rows: Vec<Vec<String>>,
     /// For each row, whether a spreadsheet hides it.
     hidden: Vec<bool>,
@@ -214,6 +216,7 @@ impl Content {
                 .iter()
                 .map(|cell| cell.text(file).to_string())
                 .collect();
+            // Markdown pads its cells with spaces.
             if table.separator == '|' {
                 texts = texts.iter().map(|text| text.trim().to_string()).collect();
             }
@@ -226,7 +229,7 @@ impl Content {
         }
     }
 
-    /// What it says after a change; `None` if the row or the column is not there.
+    /// Returns the content after `change`, or `None` if its row or column does not exist.
     fn after(&self, change: &Change) -> Option<Content> {
         let mut after = self.clone();
 
@@ -267,8 +270,9 @@ impl Content {
         self.columns.iter().position(|column| *column == name)
     }
 
+    /// Sets a cell, adding its column if needed. Returns `None` if the row does not exist.
     fn write(&mut self, row: usize, column: &str, text: &str) -> Option<()> {
-        // Texts may stand to the right of the last column with a name.
+        // Rows may have cells to the right of the last named column. A new column goes after those.
         let n_cells = self.rows.iter().map(Vec::len).max().unwrap_or_default();
         let nth = match self.position(column) {
             Some(nth) => nth,
@@ -291,7 +295,6 @@ impl Content {
     }
 }
 
-/// The same texts without empty ones at the end.
 fn shortened(mut texts: Vec<String>) -> Vec<String> {
     while texts.last().is_some_and(String::is_empty) {
         texts.pop();
@@ -299,7 +302,7 @@ fn shortened(mut texts: Vec<String>) -> Vec<String> {
     texts
 }
 
-/// Reads a table; `None` if it has no header.
+/// Parses a table file of any format, ignoring diagnostics. Returns `None` if it has no header.
 fn read(path: &str, bytes: &[u8], columns: &[Column]) -> Option<Table> {
     let mut diagnostics = Vec::new();
     let source = if is_workbook(path) {
@@ -312,7 +315,8 @@ fn read(path: &str, bytes: &[u8], columns: &[Column]) -> Option<Table> {
     (!table.columns.is_empty()).then_some(table)
 }
 
-/// The language in which numbers of a workbook are compared. Any will do.
+/// The language for formatting a workbook's numbers. Any will do, because the text is only compared
+/// with itself.
 const LANGUAGE: &str = "en";
 
 fn is_workbook(path: &str) -> bool {
@@ -323,7 +327,7 @@ fn not_there(path: &str) -> String {
     format!("`{path}` no longer has this row or column: reload the page, and try again")
 }
 
-/// Says what is wrong with a table that no reader would accept.
+/// Rejects a change that leaves no rows, a blank row, or two columns with the same name.
 fn check(before: &Content, after: &Content) -> Result<(), String> {
     if after.rows.is_empty() && !before.rows.is_empty() {
         return Err(
@@ -354,9 +358,11 @@ fn check(before: &Content, after: &Content) -> Result<(), String> {
     }
 }
 
-/// The same change in the words that a table can have, the best ones first.
+/// Returns the variants of a change to try, best first: with its line breaks and tabs, or with
+/// `<br>` and spaces instead.
 fn wordings(change: &Change, table: &Table) -> Vec<Change> {
     let is_text = table.source.cells.is_empty();
+    // Normalize as the parser does, or the text could never be read back unchanged.
     let exact = with_texts(change, |text| {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         let text = cells::breakable(&text).into_owned();
@@ -367,7 +373,7 @@ fn wordings(change: &Change, table: &Table) -> Vec<Change> {
         }
     });
 
-    // In Markdown, a table within the text may have both.
+    // A text with both line breaks and `<br>` needs them to stay distinct, as in a Markdown table.
     let is_mixed = texts(&exact).any(|text| text.contains('\n') && text.contains("<br"));
     let is_one_line = !texts(&exact).any(|text| text.contains(['\n', '\t']));
     if !is_text || is_mixed || is_one_line {
@@ -382,7 +388,7 @@ fn wordings(change: &Change, table: &Table) -> Vec<Change> {
     }
 }
 
-/// The texts that a change writes.
+/// Returns the cell texts that a change writes.
 fn texts(change: &Change) -> impl Iterator<Item = &String> {
     let (cell, cells) = match change {
         Change::Cell { text, .. } => (Some(text), &[][..]),
@@ -395,7 +401,7 @@ fn texts(change: &Change) -> impl Iterator<Item = &String> {
     cell.into_iter().chain(cells.iter().map(|(_, text)| text))
 }
 
-/// The same change with other texts.
+/// Returns a copy of `change` with `transform` applied to its cell texts.
 fn with_texts(change: &Change, write: impl Fn(&str) -> String) -> Change {
     let mut change = change.clone();
     match &mut change {
@@ -413,7 +419,7 @@ fn with_texts(change: &Change, write: impl Fn(&str) -> String) -> Change {
     change
 }
 
-/// What the tests of all formats need.
+/// Helpers shared by the tests of all formats.
 #[cfg(test)]
 mod tests {
     use super::{Change, Content, changed, read};
@@ -459,12 +465,12 @@ mod tests {
         }
     }
 
-    /// What a table says.
+    /// Parses the content of a table file.
     pub fn content(path: &str, bytes: &[u8]) -> Content {
         Content::of(&read(path, bytes, &COLUMNS).expect("it is a table"))
     }
 
-    /// The next of some numbers that look random, below `bound`.
+    /// Returns a pseudo-random number below `bound`, from a linear congruential generator.
     pub fn next(seed: &mut u64, bound: usize) -> usize {
         *seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (*seed >> 33) as usize % bound
@@ -476,8 +482,8 @@ mod tests {
             .collect()
     }
 
-    /// Makes some random changes, undoes them from the last one on, and calls `is_same` with each
-    /// version that comes back, and the version before the change.
+    /// Makes a few random changes and undoes them in reverse order. After each undo, calls
+    /// `assert_same` with the result and the version before that change.
     pub fn change_and_undo(
         seed: &mut u64,
         path: &str,
@@ -536,7 +542,7 @@ mod tests {
         }
     }
 
-    /// The change that leads back to `before`.
+    /// Returns the change that undoes `change`, which was applied to `before`.
     fn inverse(change: &Change, before: &Content) -> Change {
         match change.clone() {
             Change::Cell { row, column, .. } => {

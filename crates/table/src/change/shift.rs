@@ -1,4 +1,7 @@
-//! Gives the rows of a sheet of Excel other numbers, and all references to them.
+//! Renumbers the rows of an Excel sheet, and updates the references to them.
+//!
+//! Rows and cells store their own addresses, and so does everything attached to them: merged cells,
+//! links, comments, tables, conditional formats, names and charts.
 
 use super::formula::{self, Area, ROWS_MAX, Reference};
 use super::xml::{self, Edits, attribute, children, edited, escaped};
@@ -6,16 +9,16 @@ use crate::excel::rows;
 use roxmltree::{Document, Node};
 use std::ops::Range;
 
-/// How the rows of a sheet move. They are counted from 1, as in its file.
+/// A change to the order of a sheet's rows. Row numbers are 1-based, as in the file.
 #[derive(Clone, Copy, Debug)]
 pub enum Shift {
-    /// A row takes the place of another one.
+    /// Moves a row, shifting the rows in between.
     Move { from: u32, to: u32 },
-    /// A row is removed.
+    /// Removes a row.
     Remove(u32),
-    /// There is a new row.
+    /// Inserts a row.
     Insert(u32),
-    /// There is a new last row, which joins the ranges that end right above it.
+    /// Adds a last row. Unlike `Insert`, it extends the ranges that end directly above it.
     Append(u32),
 }
 
@@ -23,7 +26,7 @@ pub enum Shift {
 const FORMULAS: [&str; 5] = ["formula", "formula1", "formula2", "f", "definedName"];
 
 impl Shift {
-    /// Where a row is afterwards; `None` if it is removed.
+    /// Returns the new number of a row, or `None` if it is removed.
     fn row(self, row: u32) -> Option<u32> {
         match self {
             Shift::Remove(removed) if row == removed => None,
@@ -36,8 +39,7 @@ impl Shift {
         }
     }
 
-    /// Where a range of rows is afterwards. If it has several, it stays in its place when a row
-    /// moves.
+    /// Returns the new bounds of a range of rows. A move does not affect a range of several rows.
     fn rows(self, first: u32, last: u32) -> Option<(u32, u32)> {
         if first == last {
             let row = self.row(first)?;
@@ -60,10 +62,10 @@ impl Shift {
         })
     }
 
-    /// Where an area is afterwards; `None` if nothing is left of it.
+    /// Returns the new position of a cell range, or `None` if all of it is removed.
     fn area(self, mut area: Area) -> Option<Area> {
         let (top, bottom) = area.rows().into_inner();
-        // Whole columns have no rows, or all of them.
+        // A range of whole columns has either no row numbers or runs to the last row. Both stay so.
         if let (Some(first), Some(last)) = (&mut area.first.row, &mut area.last.row) {
             let (top, end) = self.rows(top, bottom)?;
             first.number = top.min(ROWS_MAX);
@@ -72,8 +74,8 @@ impl Shift {
         Some(area)
     }
 
-    /// The same for an area in the formula for some cells, whose first row moves `down`. Without
-    /// `$`, a row is relative to each of these cells, and so it keeps its distance.
+    /// Maps a range in the formula of a rule that applies to several cells, the first of which
+    /// moves by `row_offset`. A row without `$` is relative to that cell, so it keeps its distance.
     fn area_in_rule(self, area: Area, down: i64) -> Option<Area> {
         let rows = [area.first.row, area.last.row];
         if rows.iter().flatten().all(|row| row.is_absolute) {
@@ -88,7 +90,8 @@ impl Shift {
         Some(area)
     }
 
-    /// References such as `B2` and `A1:D9 F3`; `None` if nothing is left of them.
+    /// Maps a space-separated list of ranges, such as `A1:D9 F3`. Returns `None` if all are
+    /// removed.
     fn references(self, text: &str) -> Option<String> {
         let references: Vec<String> = text
             .split(' ')
@@ -110,13 +113,14 @@ impl Shift {
     }
 }
 
-/// The column and the row of `B2` or `$B$2`.
+/// Splits `B2` or `$B$2` into the text before the row number, and that number.
 fn split(reference: &str) -> Option<(&str, u32)> {
     let column = reference.trim_end_matches(|letter: char| letter.is_ascii_digit());
     Some((column, reference[column.len()..].parse().ok()?))
 }
 
-/// The cells of a row, each with its column, from 0.
+/// Returns the `<c>` elements of a row with their 0-based columns. A cell without an address
+/// follows the previous one.
 pub fn cells<'a, 'i>(row: Node<'a, 'i>) -> Vec<(u32, Node<'a, 'i>)> {
     let mut cells = Vec::new();
     let mut next = 0;
@@ -129,11 +133,11 @@ pub fn cells<'a, 'i>(row: Node<'a, 'i>) -> Vec<(u32, Node<'a, 'i>)> {
     cells
 }
 
-/// A sheet whose rows have moved. A new one is empty.
+/// Applies `shift` to the XML of a sheet. An inserted row is empty.
 ///
 /// # Errors
 ///
-/// If a cell covers some of the rows that change places.
+/// If a merged cell spans some of the rows that a move reorders.
 pub fn sheet(text: &str, sheet: &str, shift: Shift) -> Result<String, String> {
     let document = Document::parse(text).map_err(|error| error.to_string())?;
     let rows = rows(&document);
@@ -163,12 +167,13 @@ pub fn sheet(text: &str, sheet: &str, shift: Shift) -> Result<String, String> {
     moved.sort_by_key(|row| row.0);
 
     let mut edits = references(&document, sheet, shift);
+    // The rows are replaced as a whole, and edits must not overlap.
     edits.retain(|(range, _)| !data.contains(&range.start));
     edits.push((data, moved.into_iter().map(|row| row.1).collect()));
     Ok(edited(text, 0..text.len(), edits))
 }
 
-/// Whether a cell covers several rows, and some of them change places.
+/// Returns whether a move reorders rows that are part of a vertically merged cell.
 fn is_covered(document: &Document<'_>, shift: Shift) -> bool {
     let Shift::Move { from, to } = shift else {
         return false;
@@ -187,7 +192,7 @@ fn is_covered(document: &Document<'_>, shift: Shift) -> bool {
     })
 }
 
-/// The name of an element, with its prefix.
+/// Returns the tag name of an element as `xml` spells it, including its namespace prefix.
 pub fn name<'t>(text: &'t str, node: Node<'_, '_>) -> &'t str {
     let tag = &text[node.range().start + 1..];
     tag.split([' ', '>', '/', '\t', '\r', '\n'])
@@ -195,7 +200,7 @@ pub fn name<'t>(text: &'t str, node: Node<'_, '_>) -> &'t str {
         .unwrap_or_default()
 }
 
-/// A file that belongs to a sheet whose rows have moved, such as its comments.
+/// Applies `shift` to a part that belongs to the sheet, such as its comments or a table.
 pub fn part(text: &str, sheet: &str, shift: Shift) -> String {
     let Ok(document) = Document::parse(text) else {
         return text.to_string();
@@ -203,7 +208,8 @@ pub fn part(text: &str, sheet: &str, shift: Shift) -> String {
     edited(text, 0..text.len(), references(&document, sheet, shift))
 }
 
-/// Any other file of the workbook. Its named ranges, print areas and charts may refer to `sheet`.
+/// Applies `shift` to a part that refers to the sheet by name: a chart, or the workbook with its
+/// named ranges and print areas.
 pub fn other(text: &str, sheet: &str, shift: Shift) -> String {
     let Ok(document) = Document::parse(text) else {
         return text.to_string();
@@ -220,7 +226,8 @@ pub fn other(text: &str, sheet: &str, shift: Shift) -> String {
     edited(text, 0..text.len(), edits.collect())
 }
 
-/// Corrects all references of a file of `sheet`. What is about a row that is gone goes, too.
+/// Returns the edits that update all references in the sheet or a related part. Elements that only
+/// refer to a removed row are removed too.
 fn references(document: &Document<'_>, sheet: &str, shift: Shift) -> Edits {
     let mut edits = Edits::new();
     let mut gone = Vec::new();
@@ -232,8 +239,9 @@ fn references(document: &Document<'_>, sheet: &str, shift: Shift) -> Edits {
         };
         let is_table = node.ancestors().any(|it| it.tag_name().name() == "table");
         let new = match (node.tag_name().name(), shift) {
-            // Where somebody has clicked last does not matter.
+            // The saved cursor position does not matter.
             ("selection", _) => continue,
+            // A merged cell or a link must not grow into the new row.
             ("mergeCell" | "hyperlink", Shift::Append(new)) => Shift::Insert(new).references(old),
             // Excel repairs a table that has no row below its header.
             ("table" | "autoFilter", Shift::Remove(row)) if is_table && is_only_row(old, row) => {
@@ -254,23 +262,25 @@ fn references(document: &Document<'_>, sheet: &str, shift: Shift) -> Edits {
     edits
 }
 
-/// The cells that an element is about, and where it says so.
+/// Returns the range and the text of the references that an element applies to: `ref` for one,
+/// `sqref` for a list.
 fn cells_of<'a>(node: Node<'a, '_>) -> Option<(Range<usize>, &'a str)> {
     if let Some(it) = node.attribute_node("ref").or(node.attribute_node("sqref")) {
         return Some((it.range_value(), it.value()));
     }
-    // Newer kinds of rules have an element instead.
+    // Newer kinds of rules store them in a child element instead.
     let text = children(node, "sqref").next()?.first_child()?;
     Some((text.range(), text.text()?))
 }
 
-/// Whether this is the only row below the header of a table.
+/// Returns whether `row` is the only data row of the table that covers `table_range`.
 fn is_only_row(table: &str, row: u32) -> bool {
     let rows = Area::parse(table).map(|area| area.rows());
     rows.is_some_and(|rows| *rows.end() == row && rows.end() - rows.start() <= 1)
 }
 
-/// Corrects the formula of a conditional format or a validation, if this element has one.
+/// Returns the edit that updates the formula of a conditional format or a validation, if `node` is
+/// one.
 fn rule(node: Node<'_, '_>, sheet: &str, shift: Shift) -> Option<(Range<usize>, String)> {
     let rows = |cells: &str| {
         let areas = cells.split(' ').filter_map(Area::parse);
@@ -295,7 +305,8 @@ fn rule(node: Node<'_, '_>, sheet: &str, shift: Shift) -> Option<(Range<usize>, 
     })
 }
 
-/// Replaces the areas in the formula of an element, if it has one. `moved` also gets their sheets.
+/// Returns the edit that replaces each range in an element's formula with the result of
+/// `map_range`, which also gets the range's sheet. A removed range becomes `#REF!`.
 fn formula(
     node: Node<'_, '_>,
     moved: impl Fn(Option<&str>, Area) -> Option<Area>,
@@ -314,14 +325,15 @@ fn formula(
             }
         }
     }
-    // With entities in it, the range of a text is not reliable; that of its tags is.
+    // The range of a text node is unreliable if it has entities, so find the closing tag instead.
     let element = &node.document().input_text()[node.range()];
     let end = node.range().start + element.rfind("</")?;
     let range = content.range().start..end;
     (!edits.is_empty()).then(|| (range, escaped(&edited(text, 0..text.len(), edits))))
 }
 
-/// The boxes of notes, which say in a file of their own which row they belong to, counted from 0.
+/// Applies `shift` to a VML drawing, which holds the pop-up boxes of comments. Its `<Row>` elements
+/// are 0-based.
 pub fn boxes(text: &str, shift: Shift) -> String {
     let Ok(document) = Document::parse(text) else {
         return text.to_string();
@@ -338,6 +350,7 @@ pub fn boxes(text: &str, shift: Shift) -> String {
         };
         match shift.row(number + 1) {
             Some(moved) => edits.push((row.range(), (moved - 1).to_string())),
+            // Remove the whole shape, which is the parent of the `<ClientData>` around this row.
             None => gone.extend(node.ancestors().nth(2)),
         }
     }

@@ -1,4 +1,4 @@
-//! Writes a change into a table whose cells stand between tabs, commas, semicolons or `|`.
+//! Applies a change to a text table, whose cells are separated by tabs, commas, semicolons or `|`.
 
 use super::{Change, Task};
 use crate::apostrophe;
@@ -7,12 +7,12 @@ use crate::tsv::Table;
 use diagnostic::{Part, Source};
 use std::ops::Range;
 
-/// Which new texts stand between quotes.
+/// Which new cells are quoted, in order of preference.
 #[derive(Clone, Copy)]
 enum Quotes {
-    /// Those in whose place or column others do.
+    /// Those that need it, and those whose old cell or column is quoted.
     Usual,
-    /// Those that contain a quote or a separator.
+    /// Those that contain a quote, a separator or a line break.
     Needed,
     /// All of them.
     Always,
@@ -20,17 +20,18 @@ enum Quotes {
     Never,
 }
 
-/// What else is written, so that the table can be read.
+/// Which cells to rewrite besides the changed ones, so that the table parses as expected.
 #[derive(Clone, Copy, PartialEq)]
 enum More {
     Nothing,
-    /// The other cells of the row: somebody has typed quotes there, which would mean nothing else.
+    /// The rest of the row. Quotes that somebody typed there make the parser take all quotes in the
+    /// row literally, including new ones.
     Row,
-    /// Empty cells below a new column. Most tables can do without them.
+    /// Empty cells under a new column. Most tables do not need them.
     Column,
 }
 
-/// The changed table; `None` if there is no way to write it.
+/// Returns the changed table, or `None` if no encoding reads back as expected.
 pub fn written(task: &Task<'_>) -> Option<Vec<u8>> {
     for more in [More::Nothing, More::Row, More::Column] {
         for quotes in [Quotes::Usual, Quotes::Needed, Quotes::Always, Quotes::Never] {
@@ -44,7 +45,7 @@ pub fn written(task: &Task<'_>) -> Option<Vec<u8>> {
     None
 }
 
-/// Whether somebody has typed a table: it has tabs, one line per row, and no spreadsheet's quotes.
+/// Returns whether a table looks typed by hand: it is tab-separated and has no quoted cells.
 pub fn is_typed(table: &Table) -> bool {
     let mut rows = table.rows.iter();
     table.separator == '\t'
@@ -54,12 +55,13 @@ pub fn is_typed(table: &Table) -> bool {
         })
 }
 
-/// Whether a cell has quotes around it that do not belong to its text.
+/// Returns whether a cell is enclosed in quotes that are not part of its text.
 fn is_quoted(table: &Table, cell: &WrittenCell) -> bool {
     let file = &table.source.text;
     file[cell.range.clone()].starts_with('"') && cell.text(file).len() < cell.range.len()
 }
 
+/// One attempt to write a change, with a fixed choice of encoding.
 struct Writer<'t> {
     task: &'t Task<'t>,
     quotes: Quotes,
@@ -77,14 +79,14 @@ impl Writer<'_> {
         }
     }
 
-    /// The text of a row, without the end of its line.
+    /// Returns the range of a row, without its line ending.
     fn range(&self, row: usize) -> Range<usize> {
         let start = self.task.table.rows[row].start;
         start..end(&self.task.table.written(start))
     }
 
-    /// A row with the end of its line. The last line of a file may have none; then it is the one
-    /// before it that goes.
+    /// Returns the range of a row with its line ending. If it is the last line and has none, the
+    /// line ending before it is included instead.
     fn line(&self, row: usize) -> Range<usize> {
         let range = self.range(row);
         if range.end < self.task.table.source.text.len() {
@@ -94,12 +96,12 @@ impl Writer<'_> {
         }
     }
 
-    /// Moves a row past the others, with everything between them.
+    /// Returns the file with `row` moved to index `to`. Blank lines stay among the other rows.
     fn moved(&self, row: usize, to: usize) -> Option<Vec<u8>> {
         let moved = self.range(row);
         let other = self.range(to);
 
-        // The end of a line stays between the two, because there may be none after the last row.
+        // The moved row's line ending switches sides, because the last row may not have one.
         let parts = if row < to {
             let line_end = moved.end..moved.end + 1;
             [
@@ -122,7 +124,7 @@ impl Writer<'_> {
         Source::composed(self.task.bytes, &parts)
     }
 
-    /// Writes a cell of a row.
+    /// Returns the edits that write the changed cell into `row`.
     fn changed(&self, row: usize) -> Vec<(Range<usize>, String)> {
         let Task { table, .. } = self.task;
         let start = table.rows[row].start;
@@ -139,7 +141,8 @@ impl Writer<'_> {
         self.edits(start, &cells)
     }
 
-    /// The table with these edits, and those that they need in the header and in other rows.
+    /// Applies `edits`, plus those that a new or renamed column needs in the header and in rows
+    /// other than `edited_row`.
     fn edited(
         &self,
         mut edits: Vec<(Range<usize>, String)>,
@@ -170,7 +173,8 @@ impl Writer<'_> {
         Source::replaced(self.task.bytes, &edits)
     }
 
-    /// Writes some cells into the row that begins at `start`, which may be the header.
+    /// Returns the edits that write `texts`, sorted by column, into the row or header at offset
+    /// `row_start`.
     fn edits(&self, start: usize, texts: &[(usize, String)]) -> Vec<(Range<usize>, String)> {
         let Task { table, .. } = self.task;
         let cells = table.written(start);
@@ -181,7 +185,8 @@ impl Writer<'_> {
         for (nth, text) in texts {
             let written = self.cell(Some(start), *nth, text);
             if let Some(cell) = cells.get(*nth) {
-                // A row of Markdown ends with a line, after which there is an empty cell.
+                // A Markdown row ends with `|`, which leaves an empty last cell. Filling that cell
+                // needs a new closing `|`.
                 let file = &table.source.text;
                 let is_after_line = table.separator == '|'
                     && nth + 1 == cells.len()
@@ -204,7 +209,7 @@ impl Writer<'_> {
         edits
     }
 
-    /// A new row, with the end of its line.
+    /// Returns the edit that inserts the new row at `row_index`.
     fn inserted(&self, at: usize) -> (Range<usize>, String) {
         let Task { table, after, .. } = self.task;
         let texts = self.task.cells();
@@ -236,7 +241,7 @@ impl Writer<'_> {
         (last..last, format!("\n{row}"))
     }
 
-    /// A text as it stands in the `nth` cell of the row that begins at `start`, or of a new one.
+    /// Quotes and escapes `text` for a cell of the row at offset `row_start`, or of a new row.
     fn cell(&self, start: Option<usize>, nth: usize, text: &str) -> String {
         let has_quotes = match self.quotes {
             Quotes::Usual => self.needs_quotes(text) || self.is_usually_quoted(start, nth),
@@ -248,16 +253,18 @@ impl Writer<'_> {
         if has_quotes {
             format!("\"{}\"", apostrophe::protect(text).replace('"', "\"\""))
         } else if self.task.table.separator == '|' {
-            // After a space, no sign begins a formula.
+            // The leading space already keeps it from being a formula.
             format!(" {text} ")
         } else {
             apostrophe::protect(text).into_owned()
         }
     }
 
-    /// Whether other programs would not read a text without quotes. Between tabs, people type
-    /// quotes that belong to the text. That only does harm if the first one is never closed, so
-    /// that the cell swallows later rows, or if a formula follows it.
+    /// Returns whether other programs would misread `text` without quotes.
+    ///
+    /// In tab-separated tables, people type quotes as part of the text. A leading quote only does
+    /// harm there if it is never closed, so that the cell swallows later rows, or if a formula
+    /// follows it.
     fn needs_quotes(&self, text: &str) -> bool {
         let separator = self.task.table.separator;
         let is_misread = |rest: &str| {
@@ -267,8 +274,8 @@ impl Writer<'_> {
         text.contains([separator, '\n']) || text.strip_prefix('"').is_some_and(is_misread)
     }
 
-    /// Whether a cell has quotes that it does not need. If it needs them or is empty, the others in
-    /// its column tell.
+    /// Returns whether a cell is quoted although it need not be. If it is empty or needs its
+    /// quotes, the first other cell in its column decides.
     fn is_usually_quoted(&self, start: Option<usize>, nth: usize) -> bool {
         let Task { table, .. } = self.task;
         let others = table.rows.iter().map(|row| row.start);
@@ -285,7 +292,7 @@ impl Writer<'_> {
     }
 }
 
-/// Where a row ends.
+/// Returns the offset at which a row ends.
 fn end(cells: &[WrittenCell]) -> usize {
     cells.last().map_or(0, |cell| cell.range.end)
 }
@@ -345,7 +352,7 @@ mod tests {
                 "x",
                 "| title | subtitle |\n|---|---|\n| a | x |",
             ),
-            // Quotes that somebody has typed: no other cell of this row can have any.
+            // Somebody typed quotes here, so no other cell of this row can be quoted.
             (
                 "title\tsubtitle\n\"a\" b\t\"c\nd\"\te\n",
                 "x\ny",
@@ -454,7 +461,8 @@ mod tests {
         let seed = &mut 1;
         for nth in 0..300 {
             let (separator, line_end) = [("\t", "\r\n"), (",", "\n"), (";", "\n")][nth % 3];
-            // Quotes that somebody has typed may have to be written in another way.
+            // Typed quotes may be encoded differently after an undo, so only the content is
+            // compared.
             let has_quotes = nth % 2 == 0;
             let mut letters = vec!["a", "b c", "é", ",", ";"];
             letters.extend(["'", "=", "-"].into_iter().filter(|_| has_quotes));
@@ -490,7 +498,7 @@ mod tests {
                 |undone, before| {
                     let [undone, before] = [undone, before].map(String::from_utf8_lossy);
                     if has_quotes {
-                        // A text with a tab may have got a space instead.
+                        // A tab in a text may have become a space.
                         let [undone, before] = [undone, before].map(|table| {
                             format!("{:?}", content("a.csv", table.as_bytes())).replace("\\t", " ")
                         });

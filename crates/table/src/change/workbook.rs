@@ -1,7 +1,8 @@
-//! Writes a change into a workbook of Excel.
+//! Applies a change to an Excel workbook.
 //!
-//! A workbook is an archive. Only the files that say something about the changed cells are written
-//! again; all others are copied as they are.
+//! Only the parts of the archive that mention the changed cells are rewritten; all others are
+//! copied as they are. New text is written as an inline string, so the table of shared strings
+//! never changes.
 
 use super::dependents::{self, Block, Formula};
 use super::formula::{COLUMNS_MAX, ROWS_MAX, cell_name};
@@ -19,12 +20,13 @@ use std::io::{Cursor, Write};
 use zip::ZipWriter;
 use zip::result::ZipResult;
 
-/// The order in which Excel calculates formulas. It makes this file again if there is none, but
+/// The part that lists formula cells in calculation order. Excel rebuilds it if it is missing, but
 /// rejects one that names a cell without a formula.
 const ORDER: &str = "calcChain.xml";
 /// The maximum length of a cell in Excel, in UTF-16 code units.
 const CELL_LENGTH_MAX: usize = 32_767;
-/// The elements of a workbook that come right before `calcPr`, which Excel wants in its place.
+/// The elements that can directly precede `calcPr` in the workbook part. Excel insists on the
+/// schema's order.
 const BEFORE_CALCULATION: [&str; 4] = [
     "sheets",
     "functionGroups",
@@ -32,22 +34,22 @@ const BEFORE_CALCULATION: [&str; 4] = [
     "definedNames",
 ];
 
-/// How a cell is written.
+/// The ways to store a cell, in order of preference.
 #[derive(Clone, Copy, PartialEq)]
 enum Kind {
-    /// As a number in a column for numbers, and otherwise as a text.
+    /// As a number in a numeric column, and otherwise as text.
     Fitting,
-    /// As a text.
+    /// As text, in case the cell's format would display the number differently.
     Text,
-    /// As a text without the format of the cell, which may add words to it.
+    /// As text without the cell's format, which may add a prefix or a suffix.
     Plain,
 }
 
-/// The changed workbook; `None` if there is no way to write it.
+/// Returns the changed workbook, or `None` if no encoding reads back as expected.
 ///
 /// # Errors
 ///
-/// If only a spreadsheet can make this change.
+/// If only a spreadsheet program can make this change.
 pub fn written(task: &Task<'_>) -> Result<Option<Vec<u8>>, String> {
     for (_, text) in task.cells() {
         check_text(&text)?;
@@ -74,7 +76,7 @@ pub fn written(task: &Task<'_>) -> Result<Option<Vec<u8>>, String> {
     Ok(None)
 }
 
-/// Fails if Excel would have to repair a workbook with this text in a cell.
+/// Rejects a text that would make Excel repair the workbook.
 fn check_text(text: &str) -> Result<(), String> {
     if let Some(letter) = text.chars().find(|letter| is_forbidden(*letter)) {
         let code = u32::from(letter);
@@ -94,8 +96,8 @@ fn check_text(text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// A text as its cell stores it. It is never taken for a formula there, so it only needs another
-/// apostrophe if reading would remove its own.
+/// Returns the text to store in a cell. A string cell is never taken for a formula, so an
+/// apostrophe is only added if our parser would otherwise strip the text's own.
 fn stored(text: &str) -> std::borrow::Cow<'_, str> {
     if text.starts_with('\'') {
         apostrophe::protect(text)
@@ -104,8 +106,9 @@ fn stored(text: &str) -> std::borrow::Cow<'_, str> {
     }
 }
 
-/// Fails if one of these formulas gives a setting or the name of a column. We cannot calculate it.
-/// A text without a result gets a warning, but an empty `hidden` would publish a slide.
+/// Fails if a stale formula computes a numeric setting or a column name, because we cannot
+/// recalculate it. A text without a result only gets a warning, but an empty `hidden` would publish
+/// a slide.
 fn check_formulas(task: &Task<'_>, sheet: &str, stale: &[Formula]) -> Result<(), String> {
     let header = place(task, task.table.start);
     for (column, read) in (header.column + 1..).zip(&task.table.layout) {
@@ -126,7 +129,7 @@ fn check_formulas(task: &Task<'_>, sheet: &str, stale: &[Formula]) -> Result<(),
     Ok(())
 }
 
-/// A cell with its new text. The row is counted from 1, the column from 0.
+/// A cell to write. `row` is 1-based and `column` is 0-based.
 struct NewCell {
     row: u32,
     column: u32,
@@ -134,13 +137,13 @@ struct NewCell {
     is_number: bool,
 }
 
-/// A workbook, some files of which will be written again.
+/// A workbook with pending changes to some of its parts.
 struct Book<'b> {
     package: Package<'b>,
-    /// The name of the sheet with the slides, and of its file.
+    /// The name of the sheet with the slides, and the path of its part.
     name: String,
     path: String,
-    /// The new texts of files. Those without one are removed.
+    /// The new XML of each changed part; `None` removes the part.
     changed: BTreeMap<String, Option<String>>,
 }
 
@@ -159,7 +162,7 @@ impl<'b> Book<'b> {
         })
     }
 
-    /// The text of a file after the changes so far.
+    /// Returns the XML of a part, including pending changes.
     fn text(&mut self, path: &str) -> Option<String> {
         match self.changed.get(path) {
             Some(text) => text.clone(),
@@ -171,7 +174,7 @@ impl<'b> Book<'b> {
         self.changed.insert(path.to_string(), Some(text));
     }
 
-    /// Changes a file, if it is there. One that stays the same keeps its bytes.
+    /// Transforms a part, if it exists. An unchanged part keeps its compressed bytes.
     fn edit(&mut self, path: &str, change: impl FnOnce(&str) -> String) {
         let Some(text) = self.text(path) else { return };
         let new = change(&text);
@@ -180,7 +183,7 @@ impl<'b> Book<'b> {
         }
     }
 
-    /// The same with the edits for its elements.
+    /// Parses a part and applies the edits that `make_edits` returns for it.
     fn edit_xml(&mut self, path: &str, edits: impl FnOnce(&Document<'_>) -> Edits) {
         self.edit(path, |text| {
             let edits = Document::parse(text).map(|document| edits(&document));
@@ -188,7 +191,7 @@ impl<'b> Book<'b> {
         });
     }
 
-    /// The files of these kinds that belong to the sheet.
+    /// Returns the paths of the parts that the sheet refers to with these relationship types.
     fn parts(&mut self, kinds: &[&str]) -> Vec<String> {
         let links = self.package.relationships(&self.path).unwrap_or_default();
         let links = links
@@ -197,7 +200,7 @@ impl<'b> Book<'b> {
         links.map(|link| link.path).collect()
     }
 
-    /// Makes a change. Returns the cells whose values are different afterwards.
+    /// Applies the change, and returns the cells whose values it may have changed.
     fn change(&mut self, task: &Task<'_>, kind: Kind) -> Result<Vec<Block>, String> {
         let header = place(task, task.table.start);
         let rows: Vec<u32> = task
@@ -253,7 +256,7 @@ impl<'b> Book<'b> {
         Ok(changed)
     }
 
-    /// Shows a row that is hidden, filtered, or has no height.
+    /// Unhides a row that is hidden, filtered out, or has a height of 0.
     fn unhide(&mut self, number: u32) {
         self.edit_xml(&self.path.clone(), |document| {
             let mut edits = Edits::new();
@@ -268,7 +271,7 @@ impl<'b> Book<'b> {
         });
     }
 
-    /// Gives the rows of the sheet other numbers.
+    /// Renumbers the rows of the sheet, and updates the references to them in all parts.
     fn shift(&mut self, shift: Shift) -> Result<(), String> {
         let sheet = self.text(&self.path.clone()).unwrap_or_default();
         if has_formulas(&sheet) || self.is_calculated_with() {
@@ -300,7 +303,7 @@ impl<'b> Book<'b> {
         Ok(())
     }
 
-    /// Whether a formula of another sheet refers to this one.
+    /// Returns whether another sheet seems to refer to this one, as `Name!A1` or `'Name'!A1`.
     fn is_calculated_with(&mut self) -> bool {
         let name = escaped(&self.name);
         let mut sheets = self.package.sheets().unwrap_or_default();
@@ -311,7 +314,7 @@ impl<'b> Book<'b> {
         })
     }
 
-    /// Tells the tables of Excel that the `nth` cell of the header has changed, or is new.
+    /// Updates Excel's tables and filters after the header cell at `index` was renamed or added.
     fn name_column(&mut self, task: &Task<'_>, nth: usize, new: &NewCell) {
         let cells = task.table.written(task.table.start);
         let mut paths = self.parts(&["table"]);
@@ -332,7 +335,7 @@ impl<'b> Book<'b> {
         }
     }
 
-    /// Removes the stored results of formulas, and asks Excel to calculate them when it opens the
+    /// Removes the cached results of formulas, and asks Excel to recalculate when it opens the
     /// workbook. LibreOffice does that for every formula without a result.
     fn drop_results(&mut self, stale: &[Formula]) {
         let paths: BTreeSet<&String> = stale.iter().map(|formula| &formula.path).collect();
@@ -347,6 +350,7 @@ impl<'b> Book<'b> {
                 for (number, row) in excel::rows(document) {
                     let cells = shift::cells(row).into_iter();
                     for (_, cell) in cells.filter(|it| places.contains(&(number, it.0 + 1))) {
+                        // `<v>` is the cached value, and `t` is its type.
                         edits.extend(children(cell, "v").map(|it| (it.range(), String::new())));
                         edits.extend(without_attribute(cell, "t"));
                     }
@@ -360,7 +364,7 @@ impl<'b> Book<'b> {
         }
     }
 
-    /// Writes cells into rows that are there.
+    /// Writes cells into existing rows.
     fn write(&mut self, cells: &[NewCell], kind: Kind) -> Result<(), String> {
         let text = self.text(&self.path.clone()).unwrap_or_default();
         let Ok(document) = Document::parse(&text) else {
@@ -373,7 +377,8 @@ impl<'b> Book<'b> {
 
         let mut edits = Edits::new();
         let mut has_formula = false;
-        // Excel notes how far a row goes. It can do without that.
+        // `spans` says which columns a row uses. It is only an optional hint, so drop it rather
+        // than update it.
         let rows = sheet
             .rows
             .iter()
@@ -383,6 +388,7 @@ impl<'b> Book<'b> {
 
         for cell in cells {
             if let Some(formula) = sheet.formula(cell) {
+                // A shared or array formula is stored once, in the first cell of its range.
                 if formula
                     .attribute("ref")
                     .is_some_and(|cells| cells.contains(':'))
@@ -405,7 +411,7 @@ impl<'b> Book<'b> {
         Ok(())
     }
 
-    /// Removes the file with the order of formulas, and what says that it is there.
+    /// Removes the calculation chain, along with its content type and its relationship.
     fn forget_order(&mut self) {
         self.changed.insert(format!("xl/{ORDER}"), None);
         for path in ["[Content_Types].xml", "xl/_rels/workbook.xml.rels"] {
@@ -419,6 +425,7 @@ impl<'b> Book<'b> {
         }
     }
 
+    /// Serializes the workbook. Unchanged parts are copied without recompressing them.
     fn written(&mut self) -> ZipResult<Vec<u8>> {
         let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
         for nth in 0..self.package.archive.len() {
@@ -437,7 +444,7 @@ impl<'b> Book<'b> {
     }
 }
 
-/// Whether a cell of a sheet has a formula.
+/// Returns whether any cell of a sheet has a formula.
 fn has_formulas(sheet: &str) -> bool {
     Document::parse(sheet).is_ok_and(|document| {
         let rows = excel::rows(&document).into_iter();
@@ -446,7 +453,7 @@ fn has_formulas(sheet: &str) -> bool {
     })
 }
 
-/// The edit after which Excel calculates all formulas when it opens a workbook.
+/// Returns the edit that makes Excel recalculate all formulas when it opens the workbook.
 fn calculate_on_load(book: &Document<'_>) -> Option<(std::ops::Range<usize>, String)> {
     let (text, root) = (book.input_text(), book.root_element());
     if let Some(settings) = children(root, "calcPr").next() {
@@ -462,7 +469,7 @@ fn calculate_on_load(book: &Document<'_>) -> Option<(std::ops::Range<usize>, Str
     Some((end..end, format!("<{prefix}calcPr fullCalcOnLoad=\"1\"/>")))
 }
 
-/// The first cell of the row that begins at `start`.
+/// Returns the first cell of the row at offset `start` in the source.
 fn place<'t>(task: &Task<'t>, start: usize) -> &'t SheetCell {
     let cells = &task.table.source.cells;
     &cells[cells.partition_point(|cell| cell.start < start)]
@@ -477,7 +484,7 @@ fn new_cell(row: u32, header: &SheetCell, nth: usize, text: String, is_number: b
     }
 }
 
-/// The text of a sheet, with its rows.
+/// The XML of a sheet, with its `<row>` elements by number.
 struct SheetText<'a, 'i> {
     text: &'a str,
     rows: Vec<(u32, Node<'a, 'i>)>,
@@ -491,7 +498,7 @@ impl<'a, 'i> SheetText<'a, 'i> {
             .map(|row| row.1)
     }
 
-    /// The element of a cell, if there is one.
+    /// Returns the `<c>` element at a 1-based row and a 0-based column.
     fn element(&self, row: u32, column: u32) -> Option<Node<'a, 'i>> {
         shift::cells(self.row(row)?)
             .into_iter()
@@ -499,12 +506,12 @@ impl<'a, 'i> SheetText<'a, 'i> {
             .map(|cell| cell.1)
     }
 
-    /// The formula that a new text replaces.
+    /// Returns the formula that `cell` would overwrite.
     fn formula(&self, cell: &NewCell) -> Option<Node<'a, 'i>> {
         children(self.element(cell.row, cell.column)?, "f").next()
     }
 
-    /// Writes a cell in its place, or into its row.
+    /// Returns the edit that replaces the cell's element, or inserts one in column order.
     fn edit(&self, cell: &NewCell, kind: Kind) -> Option<(std::ops::Range<usize>, String)> {
         let row = self.row(cell.row)?;
         let written = self.written(cell, row, kind);
@@ -519,8 +526,10 @@ impl<'a, 'i> SheetText<'a, 'i> {
         (!cell.text.is_empty()).then_some((at..at, written))
     }
 
-    /// The element of a cell with its new text.
+    /// Serializes a cell as a `<c>` element, in which `r` is the address, `s` the style index and
+    /// `t` the type.
     fn written(&self, cell: &NewCell, row: Node<'_, '_>, kind: Kind) -> String {
+        // Some programs use a namespace prefix, as in `<x:row>`. New elements need the same one.
         let prefix = shift::name(self.text, row)
             .strip_suffix("row")
             .unwrap_or_default();
@@ -542,14 +551,14 @@ impl<'a, 'i> SheetText<'a, 'i> {
         }
     }
 
-    /// The format of a cell. A new one has that of the cell above or below it, or of the one before
-    /// it.
+    /// Returns the style index of a cell. A new cell copies it from another row of its column, or
+    /// else from its left neighbour.
     fn style(&self, cell: &NewCell) -> Option<&'a str> {
         if let Some(own) = self.element(cell.row, cell.column) {
             return own.attribute("s");
         }
 
-        // The header may have another format than the rows.
+        // The header is often styled differently, so it neither lends nor borrows a style this way.
         let header = self.rows.first()?.0;
         let mut rows = self
             .rows
@@ -598,7 +607,7 @@ mod tests {
         }
     }
 
-    /// A workbook with these rows, and what its file has below them.
+    /// Builds a workbook from the XML of its rows and the XML that follows `<sheetData>`.
     fn workbook(rows: &str, below: &str) -> Vec<u8> {
         const MAIN: &str = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
         const OFFICE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
@@ -678,7 +687,7 @@ mod tests {
         format!("<row r='{number}' ht='9'><c r='A{number}' s='0' t='str'><v>{title}</v></c></row>")
     }
 
-    /// The text of a file after a change; empty if it is gone.
+    /// Returns the XML of a part after a change, or an empty string if the part is gone.
     fn after(file: &[u8], change: &Change, path: &str) -> String {
         let changed = changed("a.xlsx", file, &COLUMNS, change).expect("it can be changed");
         let mut package = Package::open(&changed).expect("it is an archive");

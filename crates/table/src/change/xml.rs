@@ -1,12 +1,12 @@
-//! Edits of an XML text that leave everything else as it is.
+//! Edits XML as text, so that everything else keeps its bytes.
 
 use roxmltree::Node;
 use std::ops::Range;
 
-/// Other texts for some ranges, which do not overlap.
+/// Byte ranges with their replacements. The ranges must not overlap.
 pub type Edits = Vec<(Range<usize>, String)>;
 
-/// A range of an XML text after some edits.
+/// Returns `xml[range]` with `edits` applied. Their offsets refer to the whole of `xml`.
 pub fn edited(xml: &str, range: Range<usize>, mut edits: Edits) -> String {
     edits.sort_by_key(|(range, _)| range.start);
 
@@ -20,7 +20,7 @@ pub fn edited(xml: &str, range: Range<usize>, mut edits: Edits) -> String {
     text + &xml[next..range.end]
 }
 
-/// A text as it stands between tags and in attributes.
+/// Escapes text for element content or a double-quoted attribute.
 pub fn escaped(text: &str) -> String {
     text.replace('&', "&amp;")
         .replace('<', "&lt;")
@@ -28,7 +28,8 @@ pub fn escaped(text: &str) -> String {
         .replace('"', "&quot;")
 }
 
-/// The same for the text of a cell, in which Excel takes `_x0041_` for the letter `A`.
+/// Escapes the text of a cell. Excel decodes `_x0041_` to `A`, so the underscore that starts such a
+/// sequence is itself written as `_x005F_`.
 pub fn escaped_cell(text: &str) -> String {
     let is_escape = |rest: &[u8]| match rest {
         [b'_', b'x', digits @ .., b'_'] => digits.iter().all(u8::is_ascii_hexdigit),
@@ -44,19 +45,20 @@ pub fn escaped_cell(text: &str) -> String {
     escaped(&written)
 }
 
-/// Removes an attribute; nothing if the element does not have it.
+/// Returns the edit that removes an attribute, or `None` if the element lacks it.
 pub fn without_attribute(node: Node<'_, '_>, name: &str) -> Option<(Range<usize>, String)> {
     Some((node.attribute_node(name)?.range(), String::new()))
 }
 
-/// Another value for an attribute; nothing if the element does not have it.
+/// Returns the edit that changes an attribute's value, or `None` if the element lacks it.
 pub fn attribute(node: Node<'_, '_>, name: &str, value: &str) -> Option<(Range<usize>, String)> {
     let attribute = node.attribute_node(name)?;
+    // The edit keeps the quotes around the value, which may be single ones.
     let value = escaped(value).replace('\'', "&apos;");
     Some((attribute.range_value(), value))
 }
 
-/// The elements with this name directly in another one, whatever their namespace is called.
+/// Returns the child elements with this name, ignoring namespaces.
 pub fn children<'a, 'i>(
     node: Node<'a, 'i>,
     name: &'static str,
@@ -65,8 +67,8 @@ pub fn children<'a, 'i>(
     children.filter(move |child| child.tag_name().name() == name)
 }
 
-/// Removes elements, and those that would have nothing left in them: Excel rejects an empty list,
-/// unless it is one of notes.
+/// Returns the edits that remove `elements`, and any parent that would become empty. Excel rejects
+/// empty list elements, except for `commentList`, which it requires.
 pub fn without(elements: &[Node<'_, '_>]) -> Edits {
     let mut ranges = Vec::new();
     for element in elements {
