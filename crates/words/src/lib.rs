@@ -1,10 +1,10 @@
-//! Turns `templates/words/LANGUAGE.toml` into the built-in texts of pages: on controls, in
-//! sentences about a run, and for screen readers.
+//! Parses `templates/words/LANGUAGE.toml` into the localized interface texts of pages: labels of
+//! controls, sentences about a run, and texts for screen readers.
 //!
 //! The English file defines which texts exist and which placeholders each one has. An author's own
-//! translation must still work with the next version of Synod. So a text that no page uses is only
-//! a warning. If a text is missing, or has placeholders that pages do not fill in, they show the
-//! English one. Templates and scripts read the texts as `words`, and Rust looks them up by name.
+//! translation must keep working with the next version of Synod, so a text that no page uses is
+//! only a warning. If a text is missing, or has placeholders that pages do not fill in, the English
+//! one is used. Templates and scripts read the texts as `words`, and Rust looks them up by name.
 
 use diagnostic::reader::{self, Reader};
 use diagnostic::{Diagnostics, Place, Source, suggest};
@@ -15,26 +15,26 @@ use std::sync::Arc;
 use table::keyed::{self, Keys, Placed};
 use unic_langid::LanguageIdentifier;
 
-/// The language that is used if there are no texts in the deck's language.
+/// The fallback if there are no texts in the deck's language.
 pub const LANGUAGE: &str = "en";
-/// The scripts that are written from right to left, of those in use.
+/// The ISO 15924 codes of the right-to-left scripts that are in use today.
 const RIGHT_TO_LEFT: [&str; 12] = [
     "Adlm", "Arab", "Aran", "Hebr", "Mand", "Mend", "Nkoo", "Rohg", "Samr", "Syrc", "Thaa", "Yezi",
 ];
-/// Unicode's marks for text inside text of another direction: before a text that is written from
-/// left to right (LRI), before one that may have any direction (FSI), and after both (PDI).
+/// Unicode's directional isolates, which keep embedded text from reordering the text around it.
+/// They open a left-to-right run (LRI), open a run of any direction (FSI), and close either (PDI).
 const LEFT_TO_RIGHT: &str = "\u{2066}";
 const ANY_DIRECTION: &str = "\u{2068}";
 const END: &str = "\u{2069}";
-/// The name of the texts for what registers hold. No file of words may have a text of this name.
+/// The name under which translated register values are stored. No language file may use it.
 const VALUES: &str = "register_values";
-/// The names of plural forms.
+/// The plural categories of the Unicode CLDR.
 const FORMS: [&str; 6] = ["zero", "one", "two", "few", "many", "other"];
 
-/// The words of one language.
+/// The interface texts of one language.
 #[derive(Clone)]
 pub struct Words {
-    /// Its tag.
+    /// The language tag.
     pub language: String,
     /// The rules that choose the plural form for a number.
     rules: PluralRules,
@@ -50,13 +50,13 @@ impl std::fmt::Debug for Words {
     }
 }
 
-/// A text, which may have placeholders.
+/// A localized text, which may have `{placeholders}`.
 #[derive(Clone, Debug, Serialize)]
 #[serde(untagged)]
 enum Wording {
     /// A single text.
     Plain(String),
-    /// A text that depends on a number, with one entry for each of [`FORMS`] that the language has.
+    /// A text that depends on a number, with an entry for each of the language's [`PLURAL_FORMS`].
     Counted(BTreeMap<String, String>),
 }
 
@@ -75,7 +75,7 @@ impl Wording {
         }
     }
 
-    /// The names of its placeholders, which are written between braces.
+    /// Returns the names of the placeholders in any of its forms.
     fn holes(&self) -> BTreeSet<&str> {
         let parts = self
             .all()
@@ -87,19 +87,19 @@ impl Wording {
     }
 }
 
-/// The file for a language, relative to `templates/`.
+/// Returns the path of a language's file, relative to `templates/`.
 pub fn file(language: &str) -> String {
     format!("words/{language}.toml")
 }
 
-/// The languages among the files: `words/de.toml` is `de`.
+/// Returns the language tags of the language files among `paths`: `de` for `words/de.toml`.
 pub fn languages<'a>(files: impl Iterator<Item = &'a String>) -> Vec<&'a str> {
     files
         .filter_map(|file| file.strip_prefix("words/")?.strip_suffix(".toml"))
         .collect()
 }
 
-/// The one of the `known` languages that fits `language` best, if any: `pt-BR`, or else `pt`.
+/// Picks the best match for `language` among `available`: for `pt-BR`, that tag or else `pt`.
 pub fn spoken<'a>(language: &str, known: &[&'a str]) -> Option<&'a str> {
     let is = |tag: &str| known.iter().find(|known| known.eq_ignore_ascii_case(tag));
     is(language)
@@ -107,9 +107,10 @@ pub fn spoken<'a>(language: &str, known: &[&'a str]) -> Option<&'a str> {
         .copied()
 }
 
-/// Whether a language is written from right to left: `ar` and `az-Arab`, but not `az`.
+/// Returns whether a language is written from right to left: `ar` and `az-Arab`, but not `az`.
 pub fn is_right_to_left(language: &str) -> bool {
-    // An extension, which begins with a single letter, says nothing about the script.
+    // Drop extensions such as `-u-nu-latn`, which start with a single letter and do not affect the
+    // script.
     let tag = language
         .split('-')
         .take_while(|part| part.len() > 1)
@@ -126,8 +127,7 @@ pub fn is_right_to_left(language: &str) -> bool {
 }
 
 impl Words {
-    /// Reads the texts of a language and compares them with those in `english`. Adds mistakes to
-    /// `diagnostics`.
+    /// Parses the texts of a language and checks them against `english`, which also fills any gaps.
     pub fn read(
         language: &str,
         source: &Arc<Source>,
@@ -155,10 +155,11 @@ impl Words {
         }
     }
 
-    /// Adds what registers hold, each with its translation, if the deck is in another language than
-    /// its protocols. Scripts find them as `words.register_values`.
+    /// Adds translations of the words that registers hold, for a deck whose language differs from
+    /// that of its protocols. Scripts find them as `words.register_values`.
     pub fn add_values<'a>(&mut self, values: impl Iterator<Item = (&'a String, &'a String)>) {
         for (value, translated) in values {
+            // These are not plural forms, but `Counted` serializes as the map that scripts expect.
             let all = self
                 .texts
                 .entry(VALUES.to_string())
@@ -169,7 +170,7 @@ impl Words {
         }
     }
 
-    /// What a register holds, in the language of the pages.
+    /// Translates a word that a register holds, or returns it unchanged.
     pub fn value<'a>(&'a self, value: &'a str) -> &'a str {
         let Some(Wording::Counted(values)) = self.texts.get(VALUES) else {
             return value;
@@ -177,8 +178,8 @@ impl Words {
         values.get(value).map_or(value, String::as_str)
     }
 
-    /// Marks the words of a language that is written from left to right for pages that are written
-    /// from right to left. Their punctuation then stays where it belongs.
+    /// Wraps each text in directional isolates, for left-to-right texts on a right-to-left page.
+    /// Their punctuation then stays on the correct side. Placeholders may have either direction.
     pub fn isolated(mut self) -> Words {
         for text in self.texts.values_mut().flat_map(Wording::all_mut) {
             let marked = text
@@ -189,7 +190,7 @@ impl Words {
         self
     }
 
-    /// The text called `name`, without filling in placeholders.
+    /// Returns the text called `name`, without filling in placeholders.
     ///
     /// # Panics
     ///
@@ -201,7 +202,7 @@ impl Words {
         }
     }
 
-    /// The text called `name` with these parts filled in.
+    /// Returns the text called `name` with its placeholders filled in.
     ///
     /// # Panics
     ///
@@ -221,8 +222,8 @@ impl Words {
         joined.unwrap_or_default()
     }
 
-    /// The text called `name` in the plural form for the number `n`, with `written` filled in as
-    /// the number.
+    /// Returns the text called `name` in the plural form for `count`, with `formatted_count` in
+    /// place of `{n}`.
     ///
     /// # Panics
     ///
@@ -244,8 +245,8 @@ impl Words {
         filled(text.map_or("", String::as_str), &[("n", written)])
     }
 
-    /// All texts by name, for templates and scripts, and their `language`. A text that depends on a
-    /// number is an object with one text per plural form.
+    /// Returns all texts by name, plus `language`, for templates and scripts. A text that depends
+    /// on a number is an object with one entry per plural form.
     pub fn all(&self) -> serde_json::Map<String, serde_json::Value> {
         let mut all = serde_json::Map::new();
         for (name, text) in &self.texts {
@@ -257,13 +258,14 @@ impl Words {
     }
 }
 
-/// The rules by which a language chooses its plural forms.
+/// Returns the plural rules of a language, if the library has them.
 fn plural_rules(tag: &str) -> Option<PluralRules> {
     let tag: LanguageIdentifier = tag.parse().ok()?;
     PluralRules::create(tag, PluralRuleType::CARDINAL).ok()
 }
 
-/// Fills the placeholders of a text. Braces inside the parts are left as they are.
+/// Fills in the placeholders of `template`. An unknown placeholder becomes empty, and braces inside
+/// arguments are not expanded.
 pub fn filled(text: &str, parts: &[(&str, &str)]) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -282,11 +284,12 @@ pub fn filled(text: &str, parts: &[(&str, &str)]) -> String {
 
 type Placeds = BTreeMap<String, (Place, Wording)>;
 
-/// The texts of a file, each with its place.
+/// Parses a language file into its texts and their spans.
 fn texts(source: &Arc<Source>, diagnostics: &mut Diagnostics) -> Placeds {
     keyed::read(source, diagnostics, read).unwrap_or_default()
 }
 
+/// Reads the plain texts in `[words]` and the plural forms in `[counted]`.
 fn read(mut keys: Keys<'_>) -> Placeds {
     let reader = keys.reader;
     let plain = keys.table("words").map(Keys::all_strings);
@@ -350,7 +353,8 @@ fn compare(reader: &Reader, texts: &mut Placeds, known: &Placeds) {
     });
 }
 
-/// Whether pages can use a text instead of the English one. Warns if it is not like that one.
+/// Warns if a translation differs from the English text in kind or placeholders. Returns whether
+/// pages can still use it.
 fn is_usable(
     reader: &Reader,
     name: &str,
@@ -367,6 +371,7 @@ fn is_usable(
     }
 
     let (holes, filled) = (text.holes(), english.holes());
+    // Omitting a placeholder is harmless, but nothing would fill in an unknown one.
     let is_usable = holes.is_subset(&filled);
 
     if holes != filled {
@@ -382,13 +387,13 @@ fn is_usable(
     is_usable
 }
 
-/// The texts in `all` that are not in `others`, with their places.
+/// Returns the names and spans of the texts in `all` that are not in `others`.
 fn missing<'a>(all: &'a Placeds, others: &Placeds) -> impl Iterator<Item = (&'a str, Place)> {
     let all = all.iter().filter(|(name, _)| !others.contains_key(*name));
     all.map(|(name, (place, _))| (name.as_str(), place.clone()))
 }
 
-/// The first few names of a list, and the number of the others.
+/// Formats the first five names, and the number of the others.
 fn few(names: &[&str]) -> String {
     let shown = names
         .iter()
@@ -402,7 +407,7 @@ fn few(names: &[&str]) -> String {
     }
 }
 
-/// Placeholders as they are written.
+/// Formats placeholders for a message: `{from}, {to}`.
 fn listed(holes: &BTreeSet<&str>) -> String {
     if holes.is_empty() {
         return "nothing".to_string();
@@ -414,7 +419,7 @@ fn listed(holes: &BTreeSet<&str>) -> String {
         .join(", ")
 }
 
-/// Capitalizes each sentence, even after a sign: `✕ Acceptor 1 refuses.`
+/// Capitalizes each sentence, even after a symbol: `✕ Acceptor 1 refuses.`
 pub fn capitalized(sentences: &str) -> String {
     let mut out = String::with_capacity(sentences.len());
     let mut begins = true;
