@@ -1,10 +1,9 @@
-//! Turns the steps of a run without an author's story, such as a demo or a run that a search has
-//! found, into beats.
+//! Divides a run that has no story, such as a demo or a counterexample, into beats.
 //!
-//! A beat begins when an actor acts, or when a fault happens to one, and says everything that then
-//! happens, so that no sentence stays while something else happens. If that takes too many words,
-//! the rest is the next beat. If several actors of a role do the same one after the other, they
-//! share a beat if possible. So do all first values that a run chooses.
+//! A beat begins when an actor acts or a fault hits one. It describes everything that follows, so
+//! that no sentence stays on screen while something else happens. If that takes too many words, the
+//! rest becomes the next beat. Actors of one role that do the same thing in a row share a beat if
+//! possible, and so do all choices of initial values.
 
 use crate::sentences::sentence;
 use crate::{Beat, Beats};
@@ -18,11 +17,11 @@ use std::collections::BTreeSet;
 use std::mem::discriminant;
 use words::Words;
 
-/// The maximum number of words in a beat with several sentences: longer texts have a smaller font.
+/// The maximum number of words in a beat of several sentences. Longer texts get a smaller font.
 const WORDS_MAX: usize = 25;
 
-/// The beats of a run from `opening`, each with its steps. If actors act only when they are
-/// clicked, each message that an actor handles begins a beat, too.
+/// Divides the run that takes `steps` from `opening` into beats. If actors only act when clicked,
+/// each handled message also begins a beat.
 ///
 /// # Errors
 ///
@@ -36,7 +35,7 @@ pub fn of(
 ) -> Computed<Beats> {
     let mut beats = Beats::new();
     for Group { told, text, steps } in groups(words, rules, opening, steps)? {
-        // What an actor does by itself belongs to what came before it.
+        // Whatever happens without a click continues the previous beat.
         let follows = told.first().is_none_or(|first| match first.step {
             Step::Deliver(_) => true,
             Step::Act(_) => drive.is_automatic(),
@@ -65,7 +64,7 @@ fn together(first: &str, then: &str) -> String {
     format!("{first} {then}").trim().to_string()
 }
 
-/// Whether two texts are short enough for one beat.
+/// Returns whether two texts together are short enough for one beat.
 fn fits(first: &str, then: &str) -> bool {
     first
         .split_whitespace()
@@ -74,12 +73,12 @@ fn fits(first: &str, then: &str) -> bool {
         <= WORDS_MAX
 }
 
-/// Several actors that do the same one after the other, or a single event.
+/// Steps that are never split across beats: one event, or the same event at several actors.
 #[derive(Default)]
 struct Group {
-    /// The events with a sentence.
+    /// The events that have a sentence.
     told: Vec<Event>,
-    /// These sentences.
+    /// Their sentences, joined.
     text: String,
     steps: Vec<Step>,
 }
@@ -131,8 +130,8 @@ fn groups(
     Ok(groups)
 }
 
-/// Whether an event is like those in `told`. A long text never belongs to them, unless it only says
-/// with which values a run begins.
+/// Returns whether `event` does the same as the events in `group`, at another actor of their role.
+/// The text must also fit, except for choices of initial values, which always stay together.
 fn is_alike(rules: Rules<'_>, told: &[Event], event: &Event, fits: bool) -> bool {
     let Some(first) = told.first() else {
         return true;
@@ -149,7 +148,7 @@ fn is_alike(rules: Rules<'_>, told: &[Event], event: &Event, fits: bool) -> bool
     fits && is_same && others.all(|other| other.happened.actor != event.happened.actor)
 }
 
-/// The messages that wait for a click and are later handled.
+/// Returns the queued messages that are handled at some point of the run.
 fn handled(rules: Rules<'_>, opening: &World, steps: &[Step]) -> Computed<BTreeSet<EnvelopeId>> {
     let mut world = opening.clone();
     let mut handled = BTreeSet::new();
@@ -165,18 +164,18 @@ fn handled(rules: Rules<'_>, opening: &World, steps: &[Step]) -> Computed<BTreeS
     Ok(handled)
 }
 
-/// The messages that have arrived and wait for a click. The page shows each of them as arriving
-/// when it is handled.
+/// Postpones the deliveries of messages that wait for a click, so that the page shows each one
+/// arriving just as it is handled.
 struct Waiting {
-    /// Those that are handled in this run, at any time.
+    /// The messages that are handled at some point of the run.
     handled: BTreeSet<EnvelopeId>,
-    /// Those that the page does not show as arrived yet, with their receivers, oldest first.
+    /// The messages whose delivery is not shown yet, with their receivers, oldest first.
     hidden: Vec<(ActorId, EnvelopeId)>,
 }
 
 impl Waiting {
-    /// The steps that the page shows instead of this one. An actor handles what has waited longest,
-    /// so no message overtakes another one on the way to it.
+    /// Returns the steps that the page shows in place of `step`. An actor handles its oldest
+    /// message first, so deliveries to one actor must stay in order.
     fn shown(&mut self, rules: Rules<'_>, step: Step, happened: &Happened) -> Vec<Step> {
         let Happened {
             actor,
@@ -198,7 +197,7 @@ impl Waiting {
                 let steps = arrives.into_iter().chain([step]);
                 steps.chain(self.arrive(*actor)).collect()
             }
-            // What has arrived must not get lost now.
+            // These messages have really arrived. Deliver them now, or the fault would drop them.
             (Step::Actor(Fault::Isolate | Fault::Split, _), _) => {
                 let arrived = self.hidden.drain(..).map(|(_, id)| Step::Deliver(id));
                 arrived.chain([step]).collect()
@@ -207,8 +206,8 @@ impl Waiting {
         }
     }
 
-    /// Shows the messages to an actor as arrived that are never handled, up to the first one that
-    /// is.
+    /// Delivers an actor's oldest pending messages as long as they are never handled, since no
+    /// later step would show them.
     fn arrive(&mut self, actor: ActorId) -> Vec<Step> {
         let mut steps = Vec::new();
         while let Some(at) = self.hidden.iter().position(|(to, _)| *to == actor)

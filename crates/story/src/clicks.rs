@@ -1,4 +1,4 @@
-//! Turns a click as written, `kill proposer 3 @ 2s`, into an act and a time.
+//! Parses clicks such as `kill proposer 3 @ 2s`, and resolves them against the state of a run.
 
 use diagnostic::help::Help;
 use diagnostic::reader::Reader;
@@ -12,25 +12,26 @@ use simulation::timeline::{Act, RUN_MS_MAX, Timeline};
 use simulation::world::{Next, Rules, Step, World};
 use table::keyed::Placed;
 
-/// What a click does, before it is known which message it drops or duplicates.
+/// The effect of a click, before it is resolved against the state of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WrittenAct {
-    /// An act that is already known.
+    /// An act that does not depend on the state.
     Act(Act),
-    /// The actor performs this action of its role, with the parameter that is written like this.
+    /// The actor performs the rule at this index of its role, with this parameter as written.
     Do(ActorId, usize, String),
-    /// A fault happens to each of these actors; if there are none, to every actor that it changes.
+    /// A fault hits each of these actors or, if the list is empty, every actor that it would
+    /// change.
     Each(Fault, Vec<ActorId>),
-    /// A fault happens to the oldest message from one actor to another.
+    /// A fault hits the oldest message in flight from the first actor to the second.
     Oldest(Fault, ActorId, ActorId),
-    /// Nothing: the run goes on for this time, in milliseconds.
+    /// Lets the run continue for this many milliseconds.
     Wait(u32),
 }
 
 /// A click, and its time if one is given.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WrittenClick {
-    /// What it does.
+    /// Its effect.
     pub act: WrittenAct,
     /// The time, in milliseconds. Without one, the click comes when the run is at rest.
     pub at: Option<u32>,
@@ -39,7 +40,7 @@ pub struct WrittenClick {
 /// The maximum number of clicks in a start or a demo.
 const CLICKS_MAX: usize = 64;
 
-/// Reads a click. Mistakes go to `reader`.
+/// Parses a click, and reports errors to `reader`.
 pub fn read(click: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option<WrittenClick> {
     let (what, at) = match click.value.split_once('@') {
         Some((what, at)) => (what.trim(), Some(time(at.trim(), click, reader)?)),
@@ -51,6 +52,7 @@ pub fn read(click: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option
     let act = match verb {
         _ if let Some(ms) = duration(what) => WrittenAct::Wait(ms),
         _ if let Some(row) = Fault::named(verb) => fault(row, what, rest, click, rules, reader)?,
+        // A synonym for a fault gets a correction, unless it is the name of an actor.
         _ if let Some(meant) = Fault::meant(verb)
             && !rules.names().any(|(_, name)| name == what) =>
         {
@@ -72,8 +74,8 @@ pub fn read(click: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option
     Some(WrittenClick { act, at })
 }
 
-/// Reads a fault: `kill acceptor 1`, `split server 1, server 2`, `heal`,
-/// `drop acceptor 1 > learner 1`.
+/// Parses a fault such as `kill acceptor 1`, `split server 1, server 2`, `heal` or
+/// `drop acceptor 1 > learner 1`. `targets` is the part of `command` after the verb.
 fn fault(
     row: &Row,
     what: &str,
@@ -92,7 +94,7 @@ fn fault(
             .map(str::trim)
             .filter(|name| !name.is_empty());
 
-        // All names are read before one of them fails, so that all mistakes are reported.
+        // Resolve all names before failing, so that all errors are reported.
         let who: Vec<_> = names
             .map(|name| actor(name, click, rules, reader))
             .collect();
@@ -112,7 +114,7 @@ fn fault(
     Some(WrittenAct::Oldest(row.fault, from?, to?))
 }
 
-/// The forms in which clicks can be written, with actors of the scene as examples.
+/// Returns a help text with an example of each form of click, using the scene's own actors.
 fn forms(rules: Rules<'_>) -> String {
     let all: Vec<(ActorId, String)> = rules.names().collect();
     let (Some((_, a)), Some((_, b))) = (all.first(), all.last()) else {
@@ -136,7 +138,7 @@ fn forms(rules: Rules<'_>) -> String {
     format!("write \"{a}\", {action}{}", faults.join(", "))
 }
 
-/// The clicks, up to the maximum; reports a mistake if there are more.
+/// Returns the first [`CLICKS_MAX`] clicks, and reports an error if there are more.
 pub fn few<'c>(clicks: &'c [Placed<String>], reader: &Reader) -> &'c [Placed<String>] {
     if let Some(extra) = clicks.get(CLICKS_MAX) {
         let message = format!("more than {CLICKS_MAX} clicks");
@@ -145,7 +147,7 @@ pub fn few<'c>(clicks: &'c [Placed<String>], reader: &Reader) -> &'c [Placed<Str
     &clicks[..clicks.len().min(CLICKS_MAX)]
 }
 
-/// What the click does in a run that has come this far.
+/// Returns the acts that a click stands for in the current state of `timeline`.
 pub fn resolve(act: &WrittenAct, rules: Rules<'_>, timeline: &Timeline) -> Vec<Act> {
     match act {
         WrittenAct::Act(act) => vec![*act],
@@ -171,8 +173,8 @@ pub fn resolve(act: &WrittenAct, rules: Rules<'_>, timeline: &Timeline) -> Vec<A
     }
 }
 
-/// The actors that a fault happens to: these or, if there are none, every actor of the service that
-/// it changes.
+/// Returns the actors that a fault hits: `named` or, if that is empty, every actor of the service
+/// that the fault would change.
 pub fn concerned(fault: Fault, who: &[ActorId], rules: Rules<'_>, world: &World) -> Vec<ActorId> {
     if !who.is_empty() {
         return who.to_vec();
@@ -186,7 +188,7 @@ pub fn concerned(fault: Fault, who: &[ActorId], rules: Rules<'_>, world: &World)
     changed
 }
 
-/// The actor that a text in the scene names.
+/// Looks up an actor by name. Reports an error at `context` if there is none.
 pub fn actor(
     name: &str,
     click: &Placed<String>,
@@ -200,7 +202,7 @@ pub fn actor(
     }
 }
 
-/// A text in the scene should name an actor, but there is none with this name.
+/// Builds the error for a name that no actor of the scene has.
 pub(super) fn nobody(name: &str, click: &Placed<String>, rules: Rules<'_>) -> Diagnostic {
     let all: Vec<(String, String)> = rules
         .names()
@@ -213,8 +215,8 @@ pub(super) fn nobody(name: &str, click: &Placed<String>, rules: Rules<'_>) -> Di
     Diagnostic::mistake(click.place.clone(), message).help(suggest::named(name, &all))
 }
 
-/// Reads an action, `agree` or `help node 2`: its position among the rules, and its parameter as
-/// written, which is empty if there is none.
+/// Parses an action such as `agree` or `help node 2`. Returns the index of its rule, and its
+/// parameter as written, which may be empty.
 pub fn action(
     actor: ActorId,
     text: &str,
@@ -241,7 +243,7 @@ pub fn action(
     Some((nth, chosen.trim().to_string()))
 }
 
-/// An action with the parameter that is written like this. `None` if that cannot be chosen now.
+/// Finds the choice of `rule` that has this parameter. Returns `None` if it is not available now.
 pub fn choice(
     rules: Rules<'_>,
     world: &World,
@@ -255,8 +257,8 @@ pub fn choice(
     Some(Choice { rule, nth })
 }
 
-/// Why an action does nothing: the first of its guards that does not hold. Empty if the reason is
-/// another one.
+/// Explains why an action does nothing by quoting its first false guard, as the start of a help
+/// text. Returns an empty string if there is another reason.
 pub fn why_not(rules: Rules<'_>, world: &World, act: &WrittenAct) -> String {
     let WrittenAct::Do(actor, rule, chosen) = act else {
         return String::new();
@@ -272,20 +274,20 @@ pub fn why_not(rules: Rules<'_>, world: &World, act: &WrittenAct) -> String {
     written.map_or(String::new(), |guard| format!("`{guard}` does not hold; "))
 }
 
-/// Whether a scene writes a value like this.
+/// Returns whether `text` is how a scene writes `value`.
 pub fn is_written(rules: Rules<'_>, value: &Value, text: &str) -> bool {
     show::parameter(rules.program, rules.cluster, value) == show::minus(text)
 }
 
-/// How a scene writes what an actor could do: `node 1` or, if there is a choice, `node 1: refuse`,
-/// `node 1: help node 2`.
+/// Returns the clicks that are available on an actor, as a scene writes them: `node 1` or, if there
+/// is a choice, `node 1: refuse` and `node 1: help node 2`.
 pub fn written(rules: Rules<'_>, world: &World, actor: ActorId) -> Vec<String> {
     let next = world.next(rules, actor, |_| true).unwrap_or_default();
     let all = world.offers(rules, actor, next).unwrap_or_default();
     let name = show::written(rules.program, rules.cluster, actor);
     let role = &rules.program.roles[rules.cluster.role(actor)];
 
-    // The name alone is enough, unless there is a choice, or a run begins with it.
+    // The name alone is enough, unless there is a choice or the action picks an initial value.
     let begins = |next: &Next| match next {
         Next::Action(choice) => role.rules[choice.rule].begins().is_some(),
         Next::Handle => false,
@@ -313,7 +315,7 @@ pub fn written(rules: Rules<'_>, world: &World, actor: ActorId) -> Vec<String> {
         .collect()
 }
 
-/// The mistake if a fault cannot happen in this protocol, and what to remove.
+/// Returns an error if the protocol rules out this fault.
 pub fn impossible(fault: Fault, program: &Program, place: &Place) -> Option<Diagnostic> {
     let (message, cause) = match fault {
         Fault::Duplicate => {
@@ -331,7 +333,7 @@ pub fn impossible(fault: Fault, program: &Program, place: &Place) -> Option<Diag
     Some(Diagnostic::mistake(place.clone(), message).help(help))
 }
 
-/// Reads a time, such as `400ms`, `2s` or `1.5s`, in milliseconds.
+/// Parses the time after `@` into milliseconds. Reports an error if it is invalid or too late.
 fn time(text: &str, click: &Placed<String>, reader: &Reader) -> Option<u32> {
     if let Some(time) = duration(text).filter(|time| *time <= RUN_MS_MAX) {
         return Some(time);
@@ -343,7 +345,7 @@ fn time(text: &str, click: &Placed<String>, reader: &Reader) -> Option<u32> {
     reader.mistake(&click.place, message, help).none()
 }
 
-/// A time in milliseconds: `400ms`, `2 s`, `1.5s`.
+/// Parses `400ms`, `2 s` or `1.5s` into milliseconds.
 pub(super) fn duration(text: &str) -> Option<u32> {
     match text.strip_suffix("ms") {
         Some(number) => number.trim().parse().ok(),
@@ -351,7 +353,7 @@ pub(super) fn duration(text: &str) -> Option<u32> {
     }
 }
 
-/// Reads `2` or `1.5` as milliseconds.
+/// Parses seconds with up to three decimals into milliseconds.
 fn seconds(text: &str) -> Option<u32> {
     let (whole, part) = text.trim().split_once('.').unwrap_or((text.trim(), "0"));
     let is_short = part.len() <= 3 && part.bytes().all(|byte| byte.is_ascii_digit());

@@ -1,13 +1,12 @@
-//! Turns the sentences of an author into a run in which each of them comes true, and the events of
-//! runs into sentences.
+//! Turns an author's story into a run in which each sentence comes true, and runs into sentences.
 //!
-//! A beat is one sentence and what happens during it: what is done from outside (`do`), and what
-//! then happens by itself (`until`). [`read`] finds out what these mean, and [`solve`] looks for a
-//! run. If there is none, [`mistakes`] says why, at the sentence: so if a change of the protocol
-//! makes a sentence false, the build fails.
+//! A beat is one sentence and what happens during it: interventions from outside (`do`), and the
+//! conditions that the run then reaches by itself (`until`). [`parse`] resolves these against the
+//! protocol, and [`solve`] searches for a run. If there is none, [`errors`] explains why, at the
+//! sentence. So if a change to the protocol makes a sentence false, the build fails.
 //!
-//! A run that nobody has written, such as one that a search has found, gets its beats from
-//! [`beats`].
+//! A run without a story, such as a counterexample, gets its beats from [`beats`]. [`record`] goes
+//! the other way, and writes `do` and `until` for a run that somebody has played.
 
 pub mod beats;
 pub mod clicks;
@@ -28,41 +27,41 @@ use simulation::told::Pace;
 use simulation::world::{Rules, Step};
 use table::keyed::Placed;
 
-/// A beat as written.
+/// A beat as the scene file has it, before its names are resolved.
 #[derive(Clone, Debug)]
 pub struct WrittenBeat {
     /// The sentence, in Markdown.
     pub say: Placed<String>,
-    /// What is done from outside.
+    /// The interventions from outside: the key `do`.
     pub does: Vec<Placed<String>>,
-    /// What then happens by itself.
+    /// The conditions to wait for.
     pub until: Vec<Placed<String>>,
     /// The highlighted actors.
     pub look: Vec<Placed<String>>,
 }
 
-/// A run in beats.
+/// A run that is divided into beats.
 #[derive(Clone, Debug)]
 pub struct Story {
     /// The sentences, with what happens during them.
     pub beats: Vec<Beat>,
-    /// The times of everything in it.
+    /// The timing of its beats and steps.
     pub times: StoryTimes,
     /// The same run, played to its end.
     pub run: Timeline,
     /// The verdict on that run, if there is one: the page stops there, and a reader may let the run
     /// continue.
     pub verdict: Option<RunVerdict>,
-    /// The same, if the run shows that something need not happen: that verdict is not about a
-    /// single world.
+    /// The verdict if the run shows that an `eventually` claim can fail. Unlike `verdict`, it is
+    /// not about a single state.
     pub endless: Option<RunVerdict>,
 }
 
 /// A beat of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Beat {
-    /// The author's sentence in Markdown, and its place. If there is none, the beat has the
-    /// protocol's sentence for what happens first.
+    /// The author's sentence in Markdown. Without one, the beat uses the protocol's sentences for
+    /// its events.
     pub say: Option<Placed<String>>,
     /// The sentence as sanitized HTML.
     pub html: String,
@@ -72,34 +71,35 @@ pub struct Beat {
     pub look: Vec<ActorId>,
     /// The conditions that have come true at its end.
     pub until: Vec<Until>,
-    /// The times of its last steps, if it lets the run go on for some time.
+    /// The timing of its last steps, if it runs for a fixed duration.
     pub pace: Option<Pace>,
 }
 
 /// The beats of a story, each with its steps.
 pub type Beats = Vec<(Beat, Vec<Step>)>;
 
-/// Something that is done from outside.
+/// Something that is done to a run from outside: an item of `do`.
 #[derive(Clone, Debug)]
 pub enum Intervention {
-    /// A click, at its time if the sentence takes some.
+    /// A click. Its time only counts if the beat has a fixed duration.
     Click(WrittenClick),
-    /// Exactly this message arrives at each of these actors, from this sender if one is named.
+    /// Delivers a matching message to each of these actors, from this sender if one is named.
     Gets(Vec<ActorId>, WrittenMessage, Option<ActorId>),
 }
 
-/// A message as a story names it: `accept`, or `accept 2, x` if there are several with this name.
+/// Selects messages by name and leading arguments: `accept`, or `accept 2, x`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WrittenMessage {
     /// Its name.
     pub name: MessageId,
-    /// The first values that it carries, as written; empty if they do not matter.
+    /// The leading arguments as written. If empty, any arguments match.
     pub carries: String,
 }
 
 impl WrittenMessage {
-    /// Whether it means this message.
+    /// Returns whether `message` matches this pattern.
     pub fn is(&self, rules: Rules<'_>, message: &Message) -> bool {
+        // Only whole arguments match: `2` selects `2, x`, but not `21`.
         let is_so = |values: &str| {
             let rest = values.strip_prefix(&self.carries);
             rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(", "))
@@ -108,7 +108,7 @@ impl WrittenMessage {
     }
 }
 
-/// The values of a message as authors write them: `2, x`.
+/// Formats the arguments of a message as authors write them: `2, x`.
 fn carried(rules: Rules<'_>, message: &Message) -> String {
     message
         .carries
@@ -123,14 +123,13 @@ fn carried(rules: Rules<'_>, message: &Message) -> String {
 pub enum Until {
     /// Each of these actors has handled this message, from this sender if one is named.
     Gets(Vec<ActorId>, WrittenMessage, Option<ActorId>),
-    /// Each of these actors has done the action with this name, with the parameter that is written
-    /// like this if one is given.
+    /// Each of these actors has performed the named action, with this parameter unless it is empty.
     Does(Vec<ActorId>, String, String),
-    /// The claim holds, or does not.
+    /// The claim's condition has this truth value.
     Holds(Box<Claim>, bool),
     /// No message that will arrive is in flight.
     Rest,
-    /// The run can go on for ever without what must eventually happen.
+    /// The run can go on forever without fulfilling this `eventually` claim.
     Never(ClaimId),
     /// This time has passed, in milliseconds.
     Time(u32),
@@ -139,7 +138,7 @@ pub enum Until {
 /// The verdict on a run: a broken claim, or a goal that was reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunVerdict {
-    /// The position of the event that leads to it.
+    /// The index of the event that leads to it.
     pub event: usize,
     /// The time at which it is shown, in milliseconds: that of the event or, if nothing happens
     /// during the last sentence of a story, the end of that sentence.
@@ -148,22 +147,22 @@ pub struct RunVerdict {
     pub words: String,
     /// Whether a goal was reached; otherwise a claim is broken.
     pub is_goal: bool,
-    /// The position of the event from which on the same steps repeat for ever.
+    /// The index of the event from which the same steps repeat forever.
     pub repeats_from: Option<usize>,
 }
 
 impl Story {
-    /// Everything that happens in it.
+    /// Returns all events of the run.
     pub fn events(&self) -> &[Event] {
         &self.run.events
     }
 
-    /// Whether the author has written the sentences, and not the protocol.
+    /// Returns whether the sentences are the author's rather than the protocol's.
     pub fn is_said(&self) -> bool {
         self.beats.iter().any(|beat| beat.say.is_some())
     }
 
-    /// The events of the `nth` beat.
+    /// Returns the events of a beat. An event at the very end of a beat belongs to it.
     pub fn events_of(&self, nth: usize) -> &[Event] {
         let before = |end: u32| self.run.events.partition_point(|event| event.at <= end);
         let ends = &self.times.ends;
@@ -171,7 +170,7 @@ impl Story {
         &self.run.events[start..before(ends[nth])]
     }
 
-    /// The verdict on the run, if it falls into the `nth` beat.
+    /// Returns the verdict on the run, if it falls within this beat.
     pub fn comes_to(&self, nth: usize) -> Option<&RunVerdict> {
         let beat = |at: u32| self.times.ends.partition_point(|end| *end < at);
         let verdict = self.verdict.as_ref();
@@ -179,8 +178,8 @@ impl Story {
     }
 }
 
-/// How long a text takes to read, in milliseconds: a moment to find it, and about four words per
-/// second.
+/// Estimates the time to read a text, in milliseconds: a moment to find it, and about four words
+/// per second.
 pub fn reading_ms(text: &str) -> u32 {
     let words = text.split_whitespace().count().min(1_000);
     700 + 260 * words as u32

@@ -1,4 +1,4 @@
-//! Says why a run cannot do what its author wants, and what to do about it.
+//! Builds the diagnostics for a story or a click that cannot be played.
 
 use crate::{Intervention, Until, clicks};
 use diagnostic::{Diagnostic, Place, counted, grouped};
@@ -9,31 +9,31 @@ use simulation::settle::RESTLESS;
 use simulation::world::{Rules, World};
 use table::keyed::Placed;
 
-/// Something that a sentence has waited for.
+/// A condition that an earlier beat waited for, kept so that a later failure can be traced to it.
 #[derive(Clone)]
 pub(super) struct Waited {
-    /// The position of the sentence, counted from 1.
+    /// The 1-based number of the beat.
     pub nth: usize,
-    /// What it waited for, as written.
+    /// The condition as written.
     pub written: Placed<String>,
-    /// The same as it is meant.
+    /// The parsed condition.
     pub until: Until,
-    /// The world before it.
+    /// The state before the wait.
     pub before: World,
 }
 
-/// The maximum length of a list in one line, in characters.
+/// The maximum length of a list on one line, in characters.
 const LINE_MAX: usize = 100;
-/// How many of the things that an actor could do are listed, if there are many.
+/// How many clicks per actor a long list shows.
 const CHOICES_MAX: usize = 3;
 
-/// Why no run reaches what a sentence waits for.
+/// Why a search did not reach a beat's condition.
 pub(super) enum Failure {
-    /// Nothing more can happen, after this many states.
+    /// The search ran out of states after visiting this many.
     Never(usize),
-    /// There are more states than this, the most that a search may visit.
+    /// The search hit this limit on the number of states.
     TooMany(usize),
-    /// A rule fails.
+    /// A rule failed.
     Error(RuntimeError),
 }
 
@@ -44,7 +44,7 @@ impl From<RuntimeError> for Failure {
 }
 
 impl Failure {
-    /// The mistake in the `nth` sentence, which waits in this world for what is `written`.
+    /// Builds the error for a beat that waited for `condition`, starting from `world`.
     pub fn explain(
         self,
         rules: Rules<'_>,
@@ -89,7 +89,7 @@ impl Failure {
     }
 }
 
-/// Something that is done from outside during the `nth` sentence has no effect in this world.
+/// Builds the error for an item of `do` that has no effect in `world`.
 pub(super) fn does_nothing(
     rules: Rules<'_>,
     world: &World,
@@ -106,8 +106,8 @@ pub(super) fn does_nothing(
     Diagnostic::mistake(written.place.clone(), message).help(why + &could_act(rules, world))
 }
 
-/// What the `nth` sentence waits for could still happen before an `early` one ended, but not after
-/// it.
+/// Builds the error for a condition that was still reachable before the `earlier` wait, but not
+/// after it.
 pub(super) fn comes_too_late(nth: usize, written: &Placed<String>, early: &Waited) -> Diagnostic {
     let (first, waited, what) = (early.nth, &early.written, &written.value);
     let message = format!("sentence {first} goes too far: after it, `{what}` no longer happens");
@@ -133,8 +133,8 @@ pub(super) fn comes_too_late(nth: usize, written: &Placed<String>, early: &Waite
         .help(help)
 }
 
-/// What the `nth` sentence waited for, that a condition holds or that it is broken, is no longer so
-/// when it ends.
+/// Builds the error for a condition that reached its `expected` value, but lost it again before the
+/// beat ended.
 pub(super) fn holds_no_longer(nth: usize, written: &Placed<String>, holds: bool) -> Diagnostic {
     let (was, again) = if holds {
         ("no longer holds", "false")
@@ -149,7 +149,7 @@ pub(super) fn holds_no_longer(nth: usize, written: &Placed<String>, holds: bool)
     Diagnostic::mistake(written.place.clone(), message).help(help)
 }
 
-/// Lists the actors that could act now.
+/// Describes which actors could act in `world`, for a help text.
 fn could_act(rules: Rules<'_>, world: &World) -> String {
     let actors = rules.cluster.actors();
     let all: Vec<Vec<String>> = actors
@@ -162,8 +162,7 @@ fn could_act(rules: Rules<'_>, world: &World) -> String {
     }
 }
 
-/// Lists what each actor could do: in one line if that is short, or else with a line for each
-/// actor.
+/// Formats the available clicks: on one line if they fit, or else with a line per actor.
 pub(super) fn listed(all: &[Vec<String>]) -> String {
     let in_one_line = all.concat().join(", ");
     if in_one_line.chars().count() <= LINE_MAX {
@@ -183,8 +182,8 @@ pub(super) fn listed(all: &[Vec<String>]) -> String {
     lines
 }
 
-/// A rule fails, at its line. If no rule is to blame, the run as a whole cannot be played: then the
-/// mistake is where it was `asked` for.
+/// Converts a runtime error into a diagnostic at the failing rule. An error without a source range
+/// concerns the whole run, and is reported at `run_span`.
 pub fn fault(program: &Program, fault: &RuntimeError, asked: &Place) -> Diagnostic {
     let is_of_run = fault.range.is_empty();
     let place = if is_of_run {

@@ -1,4 +1,4 @@
-//! Plays the clicks of a scene as written: each at its time, or when the run is at rest.
+//! Plays a scene's list of clicks: each at its time, or when the run has come to rest.
 
 use crate::clicks::{self, WrittenAct, WrittenClick};
 use crate::mistakes;
@@ -13,13 +13,14 @@ use std::collections::BTreeSet;
 /// The pause between the moment when the run is at rest and the next click of a demo, in
 /// milliseconds.
 const PAUSE_MS: u32 = 300;
-/// How long nothing new must have happened in a run before we stop waiting for an earlier state, in
-/// milliseconds.
+/// How long no actor must have changed, in milliseconds, before an endless run counts as at rest.
 const STILL_MS: u32 = 20_000;
 
-/// Plays the clicks of the scene at `scene` to the end; clicks without a time come when the run is
-/// at rest, or when the time has passed that is written before them. A click that does nothing is a
-/// mistake, but the clicks after it are still tried. A run that never ends is a mistake, too.
+/// Plays `raw_clicks`, and returns them with their times, and the resulting run.
+///
+/// A click without a time comes when the run is at rest, or after the wait that precedes it. A
+/// click that does nothing is an error, but later clicks are still tried. A run that never ends is
+/// an error too.
 pub fn perform(
     stage: Stage<'_>,
     written: &[(WrittenClick, Place)],
@@ -53,7 +54,7 @@ pub fn perform(
         ran.map_err(report_here)?;
 
         if click.at.is_none() && !clicks.is_empty() {
-            // A run that repeats itself continues in the meantime.
+            // A run that repeats itself keeps going during the pause.
             timeline.now += PAUSE_MS;
             let ran = timeline.run(stage, Until::Time(timeline.now));
             ran.map_err(report_here)?;
@@ -85,6 +86,7 @@ pub fn perform(
         return Err(Unreadable);
     }
 
+    // A final wait says how long the run lasts, so it need not come to rest.
     if has_waited {
         return Ok((clicks, timeline));
     }
@@ -95,15 +97,15 @@ pub fn perform(
     Ok((clicks, timeline))
 }
 
-/// Plays a run until nothing is left to happen except the same actions again and again: until it
-/// has returned to an earlier state.
+/// Runs until nothing is left to happen, or until the run returns to an earlier state.
 ///
-/// That may take long, or never happen: if six actors gossip for ever, chance seldom puts the same
-/// messages under way. Then the end is the moment at which an actor repeats an action, although no
-/// actor has changed since it did so before, nor does so later.
+/// That may take long, or never happen: if six actors gossip forever, the same messages are rarely
+/// in flight twice. The run is then cut off where an actor first repeats an action and no actor
+/// ever changes again.
 fn come_to_rest(timeline: &mut Timeline, stage: Stage<'_>) -> Computed<()> {
     let before = timeline.clone();
     let ran = timeline.run_out(stage, Until::Rest);
+    // An error without a source range comes from a limit on the whole run, not from a rule.
     let is_endless = ran.as_ref().is_err_and(|fault| fault.range.is_empty());
     if timeline.repeats_from.is_none() && !is_endless {
         return ran;
@@ -119,8 +121,8 @@ fn come_to_rest(timeline: &mut Timeline, stage: Stage<'_>) -> Computed<()> {
     timeline.run(stage, Until::Time(end))
 }
 
-/// When an actor first repeats an action in a run that has gone on since `before`, although no
-/// actor has changed in between, and none changes after it. In milliseconds.
+/// Returns the time just before an actor first repeats an action, counting only events after
+/// `before` and after the last change to any actor.
 fn begins_to_repeat(before: &Timeline, run: &Timeline, stage: Stage<'_>) -> Computed<Option<u32>> {
     let mut world = before.world.clone();
     let mut done = BTreeSet::new();
@@ -140,7 +142,7 @@ fn begins_to_repeat(before: &Timeline, run: &Timeline, stage: Stage<'_>) -> Comp
     Ok(end)
 }
 
-/// Whether all actors are as before, whatever is under way between them.
+/// Returns whether all actors are unchanged, ignoring the messages in flight.
 fn is_unchanged(before: &World, after: &World) -> bool {
     let mut actors = before.actors.iter().zip(&after.actors);
     actors.all(|(before, after)| {
@@ -151,7 +153,7 @@ fn is_unchanged(before: &World, after: &World) -> bool {
     })
 }
 
-/// What to do about a click that does nothing.
+/// Returns the help text for a click that does nothing.
 fn remedy(click: &WrittenClick, stage: Stage<'_>, timeline: &Timeline) -> String {
     if click.at.is_none() && matches!(click.act, WrittenAct::Oldest(..)) {
         let help = "without a time, this comes when everything has arrived; say when: `… @ 100ms`";
@@ -161,7 +163,7 @@ fn remedy(click: &WrittenClick, stage: Stage<'_>, timeline: &Timeline) -> String
     clicks::why_not(stage.rules, &timeline.world, &click.act) + &could_do(stage, timeline)
 }
 
-/// The run does not come to rest after its last click, if it has one.
+/// Builds the error for a run that does not come to rest after its last click, if it has one.
 fn endless(
     program: &Program,
     fault: &RuntimeError,
@@ -186,7 +188,7 @@ fn endless(
     Diagnostic::mistake(place.clone(), message).help(help)
 }
 
-/// Lists the actors that could be clicked instead.
+/// Describes what could be clicked instead, for a help text.
 fn could_do(stage: Stage<'_>, timeline: &Timeline) -> String {
     let mut all = Vec::new();
     for actor in stage.rules.cluster.actors() {

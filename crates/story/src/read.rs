@@ -1,5 +1,4 @@
-//! Finds out what an author means by what a sentence does (`do`), waits for (`until`) and
-//! highlights (`look`).
+//! Parses the `do`, `until` and `look` of each beat, and resolves their names against the protocol.
 
 use crate::clicks::{self, WrittenAct};
 use crate::{Intervention, Until, WrittenBeat, WrittenMessage};
@@ -18,19 +17,21 @@ use table::keyed::Placed;
 /// The maximum number of sentences in a story.
 const BEATS_MAX: usize = 40;
 
-/// What happens during a sentence.
+/// A beat whose names are resolved.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Meaning {
-    /// What is done from outside.
+    /// The interventions from outside.
     pub does: Vec<Intervention>,
-    /// What then happens by itself.
+    /// The conditions to wait for, in order.
     pub until: Vec<Until>,
     /// The highlighted actors.
     pub look: Vec<ActorId>,
 }
 
-/// Reads a story, beat by beat. `None` after mistakes, which go to `reader`; but if only a
-/// single beat cannot be played, those before it can.
+/// Parses all beats of a story, and reports errors to `reader`.
+///
+/// A beat with an error in `do` or `look` is `None`, so that the beats before it can still be
+/// played and checked. Any other error makes the whole result `None`.
 pub(super) fn read(
     story: &[WrittenBeat],
     rules: Rules<'_>,
@@ -42,7 +43,7 @@ pub(super) fn read(
         return reader.mistake(&extra.say.place, message, help).none();
     }
 
-    // Everything is read before the first mistake counts, so that all of them are reported.
+    // Parse everything before giving up, so that all errors are reported in one build.
     let until = conditions_of(story, rules, reader);
     let does: Vec<Option<Vec<Intervention>>> = story
         .iter()
@@ -89,7 +90,8 @@ pub(super) fn read(
     Some(meanings)
 }
 
-/// Reports sentences after which the story would go on, although the run repeats itself for ever.
+/// Reports an `eventually` claim in any beat but the last. Nothing can follow a run that repeats
+/// forever.
 fn report_early_ends(story: &[WrittenBeat], until: &[Vec<Until>], reader: &Reader) -> Option<()> {
     let mut is_right = true;
     for (beat, until) in story.iter().zip(until).rev().skip(1) {
@@ -105,8 +107,8 @@ fn report_early_ends(story: &[WrittenBeat], until: &[Vec<Until>], reader: &Reade
     is_right.then_some(())
 }
 
-/// Reports conditions after the time that a sentence takes, and advises against times of clicks in
-/// sentences that take none.
+/// Reports a duration that is not the last condition of its beat. Warns about click times in beats
+/// without a duration, where they have no effect.
 fn report_times(
     story: &[WrittenBeat],
     until: &[Vec<Until>],
@@ -137,7 +139,7 @@ fn report_times(
     is_right.then_some(())
 }
 
-/// Reads what is done from outside.
+/// Parses an item of `do`: either `ACTOR gets MESSAGE` or a click.
 fn deed(deed: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option<Intervention> {
     if let Some((who, message)) = deed.value.split_once(" gets ") {
         let who = each(who.trim(), deed, rules, reader);
@@ -148,7 +150,8 @@ fn deed(deed: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option<Inte
     clicks::read(deed, rules, reader).map(Intervention::Click)
 }
 
-/// Reads a message and its sender, if one is named: `vote`, `vote 3`, or `vote from acceptor 2`.
+/// Parses a message and its optional sender: `vote`, `vote 3`, or `vote from acceptor 2`. Errors
+/// point at `context`, the string that contains `text`.
 fn message_from(
     text: &str,
     place: &Placed<String>,
@@ -163,7 +166,7 @@ fn message_from(
         None => (text.trim(), None),
     };
 
-    // `vote and answer` is no message with a value.
+    // In `vote and answer`, the rest is not an argument: the author means two messages.
     let value = message
         .split_once(' ')
         .filter(|(_, values)| !values.starts_with("and "));
@@ -189,8 +192,8 @@ fn message_from(
     Some((message, from))
 }
 
-/// Reads the conditions of all beats. Claims are read together, because each needs the whole
-/// protocol.
+/// Parses the `until` lists of all beats. Expressions are compiled in one batch, because each
+/// compilation needs the whole protocol.
 fn conditions_of(
     story: &[WrittenBeat],
     rules: Rules<'_>,
@@ -221,6 +224,7 @@ fn conditions_of(
         .ok()?
         .into_iter();
 
+    // Fill the empty slots with the compiled expressions, which are in the same order.
     let mut filled = Vec::new();
     for these in all {
         let these = these.into_iter().map(|until| match until {
@@ -233,7 +237,8 @@ fn conditions_of(
     is_whole.then_some(filled)
 }
 
-/// Reads a condition; `Some(None)` if it is a claim in the language of protocols.
+/// Parses an item of `until`. Returns `Some(None)` for an expression in the protocol language,
+/// which the caller compiles, and `None` after an error.
 fn condition(until: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option<Option<Until>> {
     let text = until.value.trim();
     if text == "rest" {
@@ -284,6 +289,8 @@ fn condition(until: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Optio
     };
 
     let claim = &rules.program.claims[id];
+    // Naming a claim means waiting for its noteworthy outcome: an invariant breaks, a goal is
+    // reached.
     Some(match claim.kind {
         ClaimKind::Eventually => Some(Until::Never(id)),
         ClaimKind::Invariant => Some(Until::Holds(Box::new(claim.clone()), false)),
@@ -294,7 +301,7 @@ fn condition(until: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Optio
     })
 }
 
-/// If only other roles than that of `who` have a rule for a message: a mistake and its remedy.
+/// Returns an error message and a help text if only other roles have a rule for `message`.
 fn goes_elsewhere(who: ActorId, message: MessageId, rules: Rules<'_>) -> Option<(String, String)> {
     let roles = &rules.program.roles;
     let role = &roles[rules.cluster.role(who)];
@@ -311,14 +318,14 @@ fn goes_elsewhere(who: ActorId, message: MessageId, rules: Rules<'_>) -> Option<
     Some((mistake, help))
 }
 
-/// Whether a text begins with an actor or a role, and not with a condition such as `all a in
-/// acceptors`.
+/// Returns whether `text` starts with the name of a role. This tells `node 1: help` from an
+/// expression with a colon, such as `all a in acceptors: …`.
 fn is_somebody(who: &str, rules: Rules<'_>) -> bool {
     let role = who.trim().split(' ').next().unwrap_or_default();
     rules.program.role(role).is_some()
 }
 
-/// The actor with this name, or all actors of the role with this name.
+/// Resolves the name of an actor to that actor, and the name of a role to all its actors.
 fn each(
     who: &str,
     place: &Placed<String>,
@@ -335,7 +342,7 @@ fn each(
     }
 
     let mut nobody = clicks::nobody(who, place, rules);
-    // Here, a role would be right, too.
+    // Roles are valid here too, so the quick fix offers them.
     if let Some(instead) = nobody.help.as_mut().and_then(|it| it.instead.as_mut()) {
         let roles = rules.program.roles.iter().map(|role| role.name.clone());
         instead.known.extend(roles);
@@ -343,8 +350,8 @@ fn each(
     reader.report(nobody).none()
 }
 
-/// The actors that are highlighted while a sentence is told: those that it waits for one by one, or
-/// else those that do something, crash or restart.
+/// Returns the actors to highlight in a beat without `look`: those that its conditions single out,
+/// or else those that act, receive, crash or restart in its `do`.
 fn stands_out(rules: Rules<'_>, until: &[Until], does: &[Intervention]) -> Vec<ActorId> {
     let mut all = BTreeSet::new();
     for until in until {
@@ -370,7 +377,7 @@ fn stands_out(rules: Rules<'_>, until: &[Until], does: &[Intervention]) -> Vec<A
     all.into_iter().collect()
 }
 
-/// The actors that a condition names individually: `proposer(1).request = 1`.
+/// Returns the actors that a claim names by number, as in `proposer(1).request = 1`.
 fn named_in(rules: Rules<'_>, claim: &Claim) -> Vec<ActorId> {
     let mut all = Vec::new();
     visit::expressions(&claim.condition.body, &mut |expr| {

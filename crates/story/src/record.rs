@@ -1,12 +1,12 @@
-//! Writes a run that somebody has played as a story: what each sentence does (`do`) and waits for
-//! (`until`), as briefly as the build finds the same run again.
+//! Turns a run that somebody has played into a story: the shortest `do` and `until` for each
+//! sentence from which the build finds the same run again.
 //!
-//! The solver of the build plays each draft. The first ones say only what never happens by itself,
-//! such as clicks, and at most one condition. If none of them leads to the same run, the next ones
-//! say everything in its order, and then lose whatever happens by itself anyway.
+//! Each draft is checked by playing it with the build's solver. The first drafts list only what
+//! never happens by itself, such as clicks, and at most one condition. If none of them reproduces
+//! the run, the next draft lists every event in order, and then drops those that happen anyway.
 //!
-//! Two runs are the same if each actor does the same in both, in the same order. What is left open
-//! is only which of two things came first that have nothing to do with each other.
+//! Two runs are the same if each actor does the same things in the same order. They may differ only
+//! in the order of independent events.
 
 use crate::clicks::duration;
 use crate::read::{self, Meaning};
@@ -30,39 +30,40 @@ use std::fmt::{self, Display, Formatter};
 use std::slice::from_ref;
 use table::keyed::Placed;
 
-/// How many steps may be played for a story before we are content with what we have.
+/// The budget of solver steps for a story. Once it is used up, we settle for a longer script.
 const STEPS_MAX: usize = 20_000;
-/// The maximum number of conditions in a sentence, if it can keep the recorded times instead.
+/// A beat that needs more conditions than this uses the recorded times instead, if it can.
 const CONDITIONS_MAX: usize = 4;
-/// What recorded times are multiples of, in milliseconds: as long as that is the same run.
+/// The units to which recorded times are rounded, in milliseconds. The coarsest one that reproduces
+/// the run wins.
 const UNITS_MS: [u32; 4] = [1_000, 500, 100, 1];
-/// How many words another condition may have to be preferred to `rest`.
+/// The number of words that `rest` counts as when conditions are ranked.
 const REST_LENGTH: usize = 5;
 
-/// What a sentence does and waits for, as its author writes it.
+/// The `do` and `until` of a beat, as an author would write them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Wording {
-    /// What is done from outside: `do`.
+    /// The interventions from outside: `do`.
     pub does: Vec<String>,
-    /// What then happens by itself: `until`.
+    /// The conditions to wait for: `until`.
     pub until: Vec<String>,
 }
 
-/// The part of a run that belongs to a sentence.
+/// The part of a recorded run that belongs to one sentence.
 #[derive(Clone, Debug)]
 pub struct Part {
-    /// What happens.
+    /// Its events.
     pub events: Vec<Event>,
     /// When it ends, in milliseconds.
     pub end: u32,
-    /// What the sentence has done and waited for so far, if its author has written that.
+    /// The script that the author already has for this beat, if any.
     pub earlier: Option<Wording>,
 }
 
-/// A sentence that cannot be written.
+/// The error for a beat that no script reproduces.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unwritten {
-    /// The position of the sentence, counted from 0.
+    /// The 0-based index of the beat.
     pub nth: usize,
     /// The reason.
     pub why: String,
@@ -74,12 +75,12 @@ impl Display for Unwritten {
     }
 }
 
-/// Writes the sentences of a run, each from its events. An earlier wording of a sentence stays if
-/// it leads to the same run. With `goes_on`, the story is not the end of the run.
+/// Writes a script for each recorded beat. An existing script is kept if it still leads to the same
+/// run. `run_continues` says that the run goes on after the story.
 ///
 /// # Errors
 ///
-/// If the build would not find this run, whatever a sentence says.
+/// If no script makes the build find this run.
 pub fn record(stage: Stage<'_>, goes_on: bool, parts: &[Part]) -> Result<Vec<Wording>, Unwritten> {
     let worlds = worlds(stage, parts);
     let mut writers: Vec<Writer<'_, '_>> = Vec::new();
@@ -88,6 +89,7 @@ pub fn record(stage: Stage<'_>, goes_on: bool, parts: &[Part]) -> Result<Vec<Wor
     solver.is_draft = true;
 
     for (nth, part) in parts.iter().enumerate() {
+        // Share the remaining budget evenly among the remaining beats.
         let left = STEPS_MAX.saturating_sub(solver.played);
         let mut writer = Writer {
             stage,
@@ -123,13 +125,13 @@ pub fn record(stage: Stage<'_>, goes_on: bool, parts: &[Part]) -> Result<Vec<Wor
     Ok(all)
 }
 
-/// The recorded worlds before the first sentence and after each of them.
+/// Returns the recorded states before the first beat and after each beat.
 fn worlds(stage: Stage<'_>, parts: &[Part]) -> Vec<World> {
     let mut worlds = vec![stage.opening.clone()];
     for part in parts {
         let mut world = worlds[worlds.len() - 1].clone();
         for event in &part.events {
-            // A step that has happened before can happen again.
+            // The step succeeded when it was recorded, so it cannot fail here.
             let _ = world.apply(stage.rules, event.step);
         }
         worlds.push(world);
@@ -137,10 +139,10 @@ fn worlds(stage: Stage<'_>, parts: &[Part]) -> Vec<World> {
     worlds
 }
 
-/// Lets the last of these sentences keep the times of the recorded run, and as few of those before
-/// it as necessary. Returns their wordings, and the solver after them.
+/// Scripts the last beat with its recorded times, along with as few beats before it as necessary.
+/// Returns their scripts, and the solver after them.
 fn keep<'a>(writers: &mut [Writer<'a, '_>], parts: &[Part]) -> Option<(Vec<Wording>, Solver<'a>)> {
-    // Where actors wait for clicks, a run does not go on by itself.
+    // Time only drives a run if actors act by themselves.
     if writers[0].stage.drive != Drive::Auto {
         return None;
     }
@@ -148,6 +150,7 @@ fn keep<'a>(writers: &mut [Writer<'a, '_>], parts: &[Part]) -> Option<(Vec<Wordi
     let last = writers.len() - 1;
     for first in (0..=last).rev() {
         for unit in UNITS_MS {
+            // An attempt overwrites the writers' solvers, so save them for the next one.
             let before: Vec<Solver<'_>> = writers.iter().map(|it| it.before.clone()).collect();
             let kept = in_time(&mut writers[first..], &parts[..=last], unit);
             if kept.is_some() {
@@ -161,7 +164,8 @@ fn keep<'a>(writers: &mut [Writer<'a, '_>], parts: &[Part]) -> Option<(Vec<Wordi
     None
 }
 
-/// Writes the last sentences with their times, as multiples of this unit.
+/// Scripts the last `writers.len()` beats with their times rounded to `unit_ms`. Returns `None` if
+/// that changes the run.
 fn in_time<'a>(
     writers: &mut [Writer<'a, '_>],
     parts: &[Part],
@@ -199,30 +203,29 @@ fn in_time<'a>(
     Some((all, solver))
 }
 
-/// A time as authors write it: `5 s`, `1.2 s`.
+/// Formats a time as authors write it: `5 s`, `1.2 s`.
 fn seconds(ms: u32) -> String {
     let number = format!("{}.{:03}", ms / 1000, ms % 1000);
     format!("{} s", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
-/// An event as its author writes it.
+/// The ways in which an author can write an event.
 pub struct Phrase {
-    /// As `do`, and also as `until` unless it never happens by itself: `node 3 gets tell from node
-    /// 1`.
+    /// The usual form, `node 3 gets tell from node 1`. It is valid in `do`, and also in `until` if
+    /// the event can happen by itself.
     pub text: String,
-    /// The same if the values of the message matter: `node 3 gets tell 2 from node 1`.
+    /// The form with the message's arguments: `node 3 gets tell 2 from node 1`.
     pub exact: String,
-    /// Whether it never happens by itself.
+    /// Whether the event never happens by itself, like a click or a fault.
     pub is_asked: bool,
-    /// A shorter way to write it, which may be clear enough: `node 3 gets tell`.
+    /// Shorter forms, which may be ambiguous: `node 3 gets tell`.
     pub shorter: Vec<String>,
-    /// How to write that the same happens to all actors of its role: `node gets tell`. Empty if it
-    /// has no others.
+    /// Forms that cover all actors of the role: `node gets tell`. Empty if the role has only one.
     pub all: Vec<String>,
 }
 
 impl Phrase {
-    /// Something that never happens by itself.
+    /// Creates the phrase for an event that never happens by itself.
     fn asked(text: String) -> Phrase {
         Phrase {
             exact: text.clone(),
@@ -234,8 +237,8 @@ impl Phrase {
     }
 }
 
-/// How an author writes an event. `None` if a story does not mention it, because it belongs to
-/// another one.
+/// Returns the ways to write an event, or `None` if stories do not mention it because it is a side
+/// effect of another.
 pub fn phrase(rules: Rules<'_>, event: &Event) -> Option<Phrase> {
     let Event { step, happened, .. } = event;
     let name = |actor| show::written(rules.program, rules.cluster, actor);
@@ -300,7 +303,7 @@ fn action(rules: Rules<'_>, happened: &Happened) -> Option<Phrase> {
         });
     }
 
-    // A click is enough if there is nothing to choose.
+    // The actor's name is enough if it has only one manual action, without a parameter.
     let is_clear = role.rules.iter().filter(|rule| rule.is_by_hand()).count() == 1
         && happened.chosen.is_none();
     Some(Phrase {
@@ -309,14 +312,14 @@ fn action(rules: Rules<'_>, happened: &Happened) -> Option<Phrase> {
     })
 }
 
-/// What happened to an actor: a fault, a message with its sender, a rule, and its parameter.
+/// An event at one actor: its fault, its sender and message, its rule, and the rule's parameter.
 type Did = (
     Option<Fault>,
     Option<(ActorId, Message)>,
     Option<usize>,
     Option<Value>,
 );
-/// What happened to each actor, in order.
+/// The events of each actor, in order. Two runs are the same if these are equal.
 type Order = BTreeMap<ActorId, Vec<Did>>;
 
 fn order(rules: Rules<'_>, events: &[Event]) -> Order {
@@ -338,7 +341,7 @@ fn order(rules: Rules<'_>, events: &[Event]) -> Order {
     order
 }
 
-/// Whether a message gets lost by itself, or only begins to wait.
+/// Returns whether a step is a delivery in which the message is only lost or queued.
 fn is_no_event(rules: Rules<'_>, step: Step, happened: &Happened) -> bool {
     let waits = |message| is_queued(rules, happened.actor, message);
     let envelope = happened.envelope.as_ref();
@@ -346,7 +349,7 @@ fn is_no_event(rules: Rules<'_>, step: Step, happened: &Happened) -> bool {
         && (happened.lost || envelope.is_some_and(|envelope| waits(&envelope.message)))
 }
 
-/// A wording that leads to the recorded run.
+/// A script that reproduces the recorded beat.
 struct Draft<'a> {
     wording: Wording,
     /// The solver after it.
@@ -354,12 +357,12 @@ struct Draft<'a> {
 }
 
 impl Draft<'_> {
-    /// The number of deeds and conditions.
+    /// Returns the number of items in `do` and `until`.
     fn size(&self) -> usize {
         self.wording.does.len() + self.wording.until.len()
     }
 
-    /// The number of conditions, and of deeds that could have happened by themselves.
+    /// Counts the conditions, and the items of `do` that could have happened by themselves.
     fn conditions(&self, part: &Part, rules: Rules<'_>) -> usize {
         let phrases = part.events.iter().filter_map(|event| phrase(rules, event));
         let asked = phrases.filter(|phrase| phrase.is_asked).count();
@@ -367,24 +370,25 @@ impl Draft<'_> {
     }
 }
 
-/// Looks for the wording of a sentence.
+/// Searches for the script of one beat.
 struct Writer<'a, 'w> {
     stage: Stage<'a>,
-    /// The solver before the sentence.
+    /// The solver before the beat.
     before: Solver<'a>,
-    /// What happens to each actor.
+    /// The recorded events, which a draft must reproduce.
     wanted: Order,
-    /// What deeds and conditions mean, as far as they have been read.
+    /// A cache of parsed `[do, until]` lists.
     meanings: BTreeMap<[Vec<String>; 2], Option<Meaning>>,
-    /// The recorded world before and after the sentence.
+    /// The recorded states before and after the beat.
     states: [&'w World; 2],
     /// Whether the story and the run end with it.
     is_last: bool,
-    /// How many steps may have been played before we are content with what we have.
+    /// The solver's step count beyond which drafts with conditions are no longer tried.
     played_max: usize,
 }
 
 impl<'a> Writer<'a, '_> {
+    /// Returns a short script that reproduces `beat`, or the reason why there is none.
     fn write(&mut self, part: &Part) -> Result<Draft<'a>, String> {
         let earlier = part.earlier.as_ref();
         if let Some(draft) = earlier.and_then(|earlier| self.draft(&earlier.does, &earlier.until)) {
@@ -407,7 +411,7 @@ impl<'a> Writer<'a, '_> {
             .collect();
         let asked: Vec<String> = texts(deeds.iter().copied().filter(|deed| deed.is_asked));
 
-        // What breaks an invariant is told last.
+        // If the story ends by breaking an invariant, prefer waiting for that.
         let broken = if self.is_last {
             self.turned(&ClaimKind::Invariant)
         } else {
@@ -426,7 +430,8 @@ impl<'a> Writer<'a, '_> {
         Ok(draft)
     }
 
-    /// Whether an event immediately follows from the one before it.
+    /// Returns whether an event follows immediately from the one before it, so that no script needs
+    /// to mention it.
     fn is_at_once(&self, event: &Event) -> bool {
         let (rules, drive) = (self.stage.rules, self.stage.drive);
         let happened = &event.happened;
@@ -447,7 +452,8 @@ impl<'a> Writer<'a, '_> {
         }
     }
 
-    /// The first draft with nothing but these deeds and one of the conditions, or none.
+    /// Tries `does` without a condition, then with each single condition. Returns the first draft
+    /// that works.
     fn with_one(&mut self, does: &[String], conditions: &[String]) -> Option<Draft<'a>> {
         let none = self.draft(does, &[]);
         none.or_else(|| {
@@ -457,7 +463,7 @@ impl<'a> Writer<'a, '_> {
         })
     }
 
-    /// A draft that says everything in its order, except what happens by itself anyway.
+    /// Starts from a draft that lists every event in order, and drops those that happen anyway.
     fn in_order(&mut self, deeds: &[&Phrase], conditions: &[String]) -> Result<Draft<'a>, String> {
         let everything = self.everything(deeds)?;
         let mut draft = self
@@ -469,6 +475,7 @@ impl<'a> Writer<'a, '_> {
             let Some(mut shorter) = self.draft(&everything, until) else {
                 continue;
             };
+            // Going backwards keeps the indices of earlier items valid after a removal.
             for at in (0..everything.len()).rev() {
                 let mut does = shorter.wording.does.clone();
                 if !deeds[at].is_asked {
@@ -483,7 +490,8 @@ impl<'a> Writer<'a, '_> {
         Ok(draft)
     }
 
-    /// All deeds in their order, with the values of messages only where these overtake each other.
+    /// Lists all events in order, with the arguments of messages only where they are needed to tell
+    /// messages apart.
     fn everything(&mut self, deeds: &[&Phrase]) -> Result<Vec<String>, String> {
         let plain = texts(deeds.iter().copied());
         if self.draft(&plain, &[]).is_some() {
@@ -503,17 +511,18 @@ impl<'a> Writer<'a, '_> {
         Ok(all)
     }
 
-    /// Everything that the sentence could wait for, shortest first. If there are several equally
-    /// short ones, a claim notices more than a register if the protocol changes, and a register
-    /// more than an event.
+    /// Returns all conditions that the beat could wait for, shortest first. Among equally short
+    /// ones, claims come before registers and registers before events, because they are more likely
+    /// to catch a change in the protocol.
     fn conditions(&self, events: &[Event]) -> Vec<String> {
         let mut all = self.turned(&ClaimKind::Invariant);
         all.extend(self.turned(&ClaimKind::Goal));
         all.push("rest".to_string());
         all.extend(self.changed());
 
-        // A sentence ends as soon as its condition is true. So nothing can happen to that actor
-        // afterwards, unless everything else arrives at the end of the story.
+        // A beat ends as soon as its condition holds, so only the last event of each actor
+        // qualifies. The last beat is an exception, because it also delivers the remaining
+        // messages.
         let rules = self.stage.rules;
         let mut actors = BTreeSet::new();
         let last = events
@@ -535,7 +544,8 @@ impl<'a> Writer<'a, '_> {
         all
     }
 
-    /// The goals that the sentence reaches, or the invariants that it breaks.
+    /// Returns the names of the goals that the beat reaches or the invariants that it breaks,
+    /// depending on `kind`.
     fn turned(&self, kind: &ClaimKind) -> Vec<String> {
         let rules = self.stage.rules;
         let turns = |claim: &&Claim| {
@@ -549,8 +559,8 @@ impl<'a> Writer<'a, '_> {
         claims.map(|claim| claim.name.clone()).collect()
     }
 
-    /// The values in the picture that change, as conditions: those of single actors, and those that
-    /// a whole role now has.
+    /// Returns a condition for each visible register that the beat changes: for single actors, and
+    /// for a whole role if all its actors now agree.
     fn changed(&self) -> Vec<String> {
         let cluster = self.stage.rules.cluster;
         let [before, after] = self.states;
@@ -579,7 +589,8 @@ impl<'a> Writer<'a, '_> {
         all
     }
 
-    /// The condition that a register has this value, or as many members.
+    /// Returns a condition that `register` has this value or, if the value has no literal, this
+    /// size.
     fn holds(&self, register: &str, value: &Value) -> Option<String> {
         if let Some(value) = self.value(value) {
             return Some(format!("{register} = {value}"));
@@ -592,7 +603,7 @@ impl<'a> Writer<'a, '_> {
         Some(format!("count({register}) = {count}"))
     }
 
-    /// A value as a condition writes it.
+    /// Formats a value as a literal of the protocol language, if it has one.
     fn value(&self, value: &Value) -> Option<String> {
         let Rules { program, cluster } = self.stage.rules;
         match value {
@@ -607,8 +618,9 @@ impl<'a> Writer<'a, '_> {
         }
     }
 
-    /// Plays a draft. `None` if it leads to another run.
+    /// Plays a script. Returns `None` unless it reproduces the recorded beat.
     fn draft(&mut self, does: &[String], until: &[String]) -> Option<Draft<'a>> {
+        // Conditions need a search. Over budget, only scripts without any are still tried.
         if self.before.played > self.played_max && !until.is_empty() {
             return None;
         }
@@ -620,7 +632,7 @@ impl<'a> Writer<'a, '_> {
         (self.happened(&after) == self.wanted).then_some(Draft { wording, after })
     }
 
-    /// Plays a sentence with the solver of the build.
+    /// Plays a script with the build's solver, and returns the solver after it.
     fn play(&mut self, does: &[String], until: &[String]) -> Option<Solver<'a>> {
         let is_timed = until.last().is_some_and(|last| duration(last).is_some());
         let stop = self.stop().filter(|_| !is_timed);
@@ -642,8 +654,8 @@ impl<'a> Writer<'a, '_> {
         played.is_ok().then_some(solver)
     }
 
-    /// What a deed or a condition means. To read a condition takes as long as to read its protocol,
-    /// so that happens only once.
+    /// Parses items of `do` and `until`. Parsing a condition takes as long as parsing the whole
+    /// protocol, so results are cached.
     fn meant(&mut self, does: &[String], until: &[String]) -> Option<Meaning> {
         let known = self.meanings.entry([does, until].map(<[String]>::to_vec));
         let meant = known.or_insert_with(|| {
@@ -653,7 +665,8 @@ impl<'a> Writer<'a, '_> {
         meant.clone()
     }
 
-    /// The condition that ends a story while messages are under way, which would otherwise arrive.
+    /// Returns the condition `0 s` if the story ends with messages in flight. Without it, the
+    /// solver would deliver them.
     fn stop(&self) -> Option<String> {
         let [_, after] = self.states;
         let mut flying = after.flying.iter();
@@ -661,7 +674,7 @@ impl<'a> Writer<'a, '_> {
         (self.is_last && flying.any(goes_on)).then(|| "0 s".to_string())
     }
 
-    /// What has happened to each actor since the sentence began.
+    /// Replays the steps that `after` has taken in this beat, and groups their events by actor.
     fn happened(&self, after: &Solver<'_>) -> Order {
         let rules = self.stage.rules;
         let mut world = self.before.world.clone();
@@ -677,7 +690,7 @@ impl<'a> Writer<'a, '_> {
         order(rules, &events.collect::<Vec<Event>>())
     }
 
-    /// Why not even everything in its order leads to the same run.
+    /// Explains why even the explicit list of all events does not reproduce the run.
     fn why(&mut self, everything: &[String]) -> String {
         match (1..=everything.len()).find(|nth| self.play(&everything[..*nth], &[]).is_none()) {
             Some(nth) => format!("`{}` cannot happen here in a story", everything[nth - 1]),
@@ -685,10 +698,10 @@ impl<'a> Writer<'a, '_> {
         }
     }
 
-    /// The same draft with shorter deeds, and with one instead of several, where that is still the
-    /// same run.
+    /// Merges items of `do` into role-wide ones and shortens others, wherever the run stays the
+    /// same.
     fn shortened(&mut self, mut draft: Draft<'a>, deeds: &[&Phrase]) -> Draft<'a> {
-        // The run is known, so this takes few steps.
+        // The run is already known, so this takes few steps and needs no budget.
         self.played_max = usize::MAX;
         for deed in deeds {
             let does = &draft.wording.does;
@@ -726,14 +739,15 @@ impl<'a> Writer<'a, '_> {
     }
 }
 
-/// Whether a text is that of a deed which happens to `all` of a role.
+/// Returns whether `text` is one of `phrases` and can be merged into `role_wide`.
 fn belongs(deeds: &[&Phrase], text: &String, all: &String) -> bool {
     deeds
         .iter()
         .any(|deed| deed.text == *text && deed.all.contains(all))
 }
 
-/// The number of words in a condition. `rest` says less than others, so it counts as several.
+/// Returns the number of words in a condition. `rest` says less than others, so it counts as
+/// several.
 fn length(text: &str) -> usize {
     if text == "rest" {
         REST_LENGTH
@@ -742,7 +756,8 @@ fn length(text: &str) -> usize {
     }
 }
 
-/// A sentence that does and waits for this, and a reader for its mistakes.
+/// Builds a placeholder beat for the parser and the solver, and a reader whose errors are
+/// discarded.
 fn written(does: &[String], until: &[String]) -> (WrittenBeat, Reader) {
     let source = Source::new("scenes.toml", "");
     let placed = |text: &String| Placed {

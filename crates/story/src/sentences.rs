@@ -8,19 +8,19 @@ use simulation::timeline::Event;
 use simulation::world::{Rules, Step};
 use words::{Words, capitalized};
 
-/// What one actor does at one moment.
+/// The description of what one actor does at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
     /// The time, in milliseconds.
     pub at: u32,
     /// The actor.
     pub actor: ActorId,
-    /// What it does, in one or more sentences.
+    /// One or more sentences about the actor.
     pub sentence: String,
 }
 
-/// Describes events, in order. Everything that an actor does at one moment is put together, and the
-/// event at which a run stops says why. `web/player/simulation/story.js` does the same.
+/// Describes events in order. Consecutive events of one actor at one time are merged, and the event
+/// that leads to the verdict includes it. `web/player/simulation/story.js` must do the same.
 pub fn of_events(
     words: &Words,
     rules: Rules<'_>,
@@ -61,7 +61,7 @@ pub fn of_events(
     story
 }
 
-/// A text about a run at this time. Once a claim does not hold, nothing gets a ✓ any more.
+/// Removes the ✓ marks from `text` if a claim is already broken at `time_ms`.
 pub fn unticked(text: &str, at: u32, verdict: Option<&RunVerdict>) -> String {
     match verdict {
         Some(verdict) if !verdict.is_goal && verdict.at <= at => text.replace("✓ ", ""),
@@ -69,13 +69,13 @@ pub fn unticked(text: &str, at: u32, verdict: Option<&RunVerdict>) -> String {
     }
 }
 
-/// The sentence of an event. `None` if nothing changes in the picture, as when a message begins to
-/// wait.
+/// Returns the sentence for an event, or `None` if the picture does not change, as when a message
+/// is only queued.
 pub fn sentence(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
     plain(words, rules, event).map(|text| capitalized(&text))
 }
 
-/// The sentence of an event, which may begin with a small letter.
+/// Returns the protocol's own sentence for an event, or else a built-in one.
 fn plain(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
     let happened = &event.happened;
     if !happened.said.is_empty() {
@@ -96,7 +96,8 @@ fn plain(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
     }
     let between = [("message", message.as_str()), ("from", &from), ("to", &who)];
 
-    // A rule without a sentence says nothing, but the picture may change.
+    // A rule that never says anything gets a generic sentence, because the picture may still
+    // change.
     let role = &rules.program.roles[rules.cluster.role(happened.actor)];
     let rule = happened.rule.map(|rule| &role.rules[rule]);
     let mute = rule.filter(|rule| !visit::speaks(&rule.body));

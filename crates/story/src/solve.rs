@@ -1,10 +1,10 @@
 //! Finds a run in which each sentence of a story comes true.
 //!
-//! Of all runs that continue from the end of the previous beat, this module finds the *calm* one,
-//! which has the fewest exceptions to three rules: messages arrive in the order in which they were
-//! sent; no actor acts while a message is in flight; no wait times out. (Counting exceptions to a
-//! default order is known as delay-bounded scheduling: Emmi, Qadeer and Rakamarić, 2011.) Ties are
-//! broken by position, so the same story always gives the same run.
+//! Of all runs that continue from the end of the previous beat, this module finds the *calmest*
+//! one, which has the fewest exceptions to three rules: messages arrive in the order in which they
+//! were sent; no actor acts while a message is in flight; no wait times out. (Counting exceptions
+//! to a default order is known as delay-bounded scheduling: Emmi, Qadeer and Rakamarić, 2011.) Ties
+//! are broken by position, so the same story always gives the same run.
 
 use crate::clicks::{self, WrittenAct};
 use crate::mistakes::{self, Failure, Waited};
@@ -22,23 +22,25 @@ use simulation::told::{Pace, is_doomed, will_arrive};
 use simulation::world::{Envelope, Happened, Next, Rules, Step, World, is_queued};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-/// How many states a search for one sentence may visit.
+/// The maximum number of states that the search for one condition may visit.
 const STATES_MAX: usize = 30_000;
-/// The same for a draft. What people play in a sentence takes few.
+/// The same limit for a draft of the recorder. A beat that somebody played by hand needs few.
 const DRAFT_STATES_MAX: usize = 100;
 /// The maximum number of exceptions to the rules of a calm run.
 const COST_MAX: usize = 40;
-/// What it costs if a message arrives that somebody holds back: nothing else may do instead.
+/// The cost of delivering a message that is held back. It is high, so that this is a last resort.
 const HELD_COST: usize = 10;
-/// If a sentence waits in vain, how many earlier conditions may be to blame.
+/// How many earlier conditions are tried as the cause when one cannot be reached.
 const EARLIER_MAX: usize = 4;
 
-/// What a story shows to be missing for ever: the claim, and the steps before those that repeat. If
-/// nothing more has to happen, these are all steps.
+/// An `eventually` claim that a story refutes, and the steps before the loop. If the run simply
+/// stops, these are all its steps.
 pub type Missing = (ClaimId, Vec<Step>);
 
-/// Finds the run of a story: its beats, and what they show to be missing for ever. Unless the run
-/// goes on after it, its last messages arrive. `None` after mistakes, which go to `reader`.
+/// Finds the run of a story. Returns its beats and the `eventually` claim that it refutes, if any,
+/// or `None` after reporting errors to `reader`.
+///
+/// Unless `run_continues` after the story, the last beat also delivers the remaining messages.
 pub fn solve(
     story: &[WrittenBeat],
     stage: Stage<'_>,
@@ -56,7 +58,8 @@ pub fn solve(
         let played = solver.beat(nth, written, &meaning, is_last, reader);
         played.ok()?;
 
-        // Without some line, a message may no longer be there to arrive.
+        // Keep explicit deliveries as conditions too: if a line of the protocol is left out, the
+        // message may no longer exist.
         let gets = meaning.does.into_iter().filter_map(|deed| match deed {
             Intervention::Gets(who, message, from) => Some(Until::Gets(who, message, from)),
             Intervention::Click(_) => None,
@@ -86,13 +89,13 @@ struct ActorStep {
     chosen: Option<Value>,
 }
 
-/// Whether no message that can still arrive is in flight.
+/// Returns whether all messages that can arrive have arrived.
 fn has_arrived(rules: Rules<'_>, world: &World) -> bool {
     let mut flying = world.flying.iter();
     !flying.any(|flying| will_arrive(rules, world, flying))
 }
 
-/// Plays sentences one after the other.
+/// Plays the beats of a story in order.
 #[derive(Clone)]
 pub(super) struct Solver<'a> {
     stage: Stage<'a>,
@@ -102,22 +105,24 @@ pub(super) struct Solver<'a> {
     pub(super) world: World,
     /// All steps so far.
     pub(super) steps: Vec<Step>,
-    /// What actors did in this beat.
+    /// The messages handled and rules run in the current beat.
     done: Vec<ActorStep>,
     pub(super) missing: Option<Missing>,
-    /// What the sentences so far have waited for.
+    /// The conditions that have been waited for so far.
     waited: Vec<Waited>,
-    /// The times of this beat's last steps, if it lets the run go on for some time.
+    /// The timing of this beat's last steps, if it runs for a fixed duration.
     pace: Option<Pace>,
-    /// The run that has gone on for some time, up to the end of the last beat that did so.
+    /// The timeline at the end of the last beat with a duration, so that the next one can resume
+    /// it.
     running: Option<Timeline>,
-    /// Whether it only tries a draft. Then it gives up early, and nobody asks why.
+    /// Whether this only tries a draft of the recorder. Searches then give up early, and failures
+    /// are not traced to earlier beats.
     pub(super) is_draft: bool,
-    /// How many steps have been played, also in searches.
+    /// The number of steps played so far, including those in searches. The recorder budgets by it.
     pub(super) played: usize,
 }
 
-/// A state that a search has reached.
+/// A state that a search has reached. Node 0 is the root, which has no step.
 struct Node {
     world: World,
     step: Option<Step>,
@@ -126,7 +131,7 @@ struct Node {
 }
 
 impl<'a> Solver<'a> {
-    /// Begins a story where a run would begin.
+    /// Creates a solver in the opening state of a run.
     pub(super) fn new(stage: Stage<'a>) -> Solver<'a> {
         Solver {
             stage,
@@ -145,7 +150,7 @@ impl<'a> Solver<'a> {
         }
     }
 
-    /// Plays the `nth` beat, counted from 1.
+    /// Plays one beat. `beat_number` is 1-based, and only used in messages.
     pub(super) fn beat(
         &mut self,
         nth: usize,
@@ -163,7 +168,7 @@ impl<'a> Solver<'a> {
         self.pace = None;
         self.settle().map_err(report)?;
 
-        // Where actors act by themselves, clicks can come while the run goes on.
+        // If actors act by themselves, clicks can be placed at times within the beat's duration.
         let is_click = |deed: &Intervention| matches!(deed, Intervention::Click(_));
         let goes_on = self.drive == Drive::Auto && does.iter().all(is_click);
         let idle = match until[..] {
@@ -175,6 +180,7 @@ impl<'a> Solver<'a> {
             let mistake = mistakes::does_nothing(rules, &self.world, deed, nth, written);
             return Err(reader.report(mistake));
         }
+        // A pace means that the duration, which is the only condition, has just been played.
         let until = if self.pace.is_some() { &[] } else { &until[..] };
 
         for (until, written) in until.iter().zip(&written.until) {
@@ -197,7 +203,7 @@ impl<'a> Solver<'a> {
             }
         }
 
-        // Whatever is under way when some time has passed arrives, or gets lost, later.
+        // A beat with a duration ends on time, and leaves its messages in flight.
         if self.pace.is_none() {
             if is_last && self.missing.is_none() {
                 let arrived = self.let_arrive();
@@ -208,7 +214,7 @@ impl<'a> Solver<'a> {
             self.lose_doomed().map_err(report)?;
         }
 
-        // What has happened since may have changed what an earlier condition was about.
+        // Later steps of this beat may have undone an earlier condition.
         for (until, written) in until.iter().zip(&written.until) {
             if let Until::Holds(claim, wanted) = until
                 && holds_in(rules, &claim.condition, &self.world) != Ok(*wanted)
@@ -219,7 +225,8 @@ impl<'a> Solver<'a> {
         Ok(())
     }
 
-    /// Does everything from outside. Returns the position of what has no effect.
+    /// Applies the interventions in order. Stops at the first that has no effect, and returns its
+    /// index.
     fn do_all(&mut self, does: &[Intervention]) -> Computed<Option<usize>> {
         for (nth, deed) in does.iter().enumerate() {
             if !self.does(deed)? {
@@ -229,7 +236,7 @@ impl<'a> Solver<'a> {
         Ok(None)
     }
 
-    /// Does something from outside; returns `false` if that has no effect.
+    /// Applies an intervention, and returns whether it had an effect.
     fn does(&mut self, deed: &Intervention) -> Computed<bool> {
         let step = match deed {
             Intervention::Gets(who, message, from) => {
@@ -252,7 +259,7 @@ impl<'a> Solver<'a> {
                 WrittenAct::Act(
                     Act::Do(..) | Act::Message(..) | Act::Deliver(..) | Act::Leave(_),
                 ) => None,
-                // Time passes at the end of a sentence.
+                // In a story, time only passes through `until`.
                 WrittenAct::Wait(_) => None,
                 WrittenAct::Oldest(fault, from, to) => {
                     let oldest = self
@@ -278,7 +285,8 @@ impl<'a> Solver<'a> {
         Ok(does)
     }
 
-    /// Lets the oldest such message arrive and be handled; returns `false` if there is none.
+    /// Delivers the oldest matching message and lets `to` handle it. Returns `false` if there is
+    /// none.
     fn receives(
         &mut self,
         to: ActorId,
@@ -302,7 +310,7 @@ impl<'a> Solver<'a> {
         Ok(does)
     }
 
-    /// If actors act by themselves, lets them do everything that they do immediately.
+    /// Takes all immediate steps, unless actors wait for clicks.
     fn settle(&mut self) -> Computed<()> {
         if self.drive == Drive::Step {
             return Ok(());
@@ -316,7 +324,7 @@ impl<'a> Solver<'a> {
         Ok(())
     }
 
-    /// Takes a step; returns `false` if it is impossible.
+    /// Takes a step. Returns `false` if it is impossible.
     fn take(&mut self, step: Step) -> Computed<bool> {
         let Some((world, did)) = stepped(self.rules, &self.world, step)? else {
             return Ok(false);
@@ -328,7 +336,8 @@ impl<'a> Solver<'a> {
         Ok(true)
     }
 
-    /// If a sentence waits in vain: the latest earlier one before which it would not have.
+    /// Looks for the cause of an unreachable condition: the latest earlier wait before which it was
+    /// still reachable.
     fn too_early(&self, why: &Failure, until: &Until) -> Option<&Waited> {
         let may_be_late = matches!(why, Failure::Never(_)) && !matches!(until, Until::Never(_));
         let earlier = self.waited.iter().rev().take(EARLIER_MAX);
@@ -339,7 +348,7 @@ impl<'a> Solver<'a> {
         })
     }
 
-    /// Finds the calmest run to what a sentence waits for, and plays it.
+    /// Finds the calmest run to a condition, and plays it.
     fn wait_for(&mut self, until: &Until) -> Result<(), Failure> {
         let (rules, drive) = (self.rules, self.drive);
         match until {
@@ -348,6 +357,7 @@ impl<'a> Solver<'a> {
                 let mut left: Vec<ActorId> = who.clone();
                 left.retain(|who| !self.done.iter().any(|did| is_such(rules, until, *who, did)));
 
+                // Search for one actor at a time, in whichever order is calmest.
                 while !left.is_empty() {
                     let is_it = |did: &ActorStep, who: &ActorId| is_such(rules, until, *who, did);
 
@@ -373,9 +383,9 @@ impl<'a> Solver<'a> {
         }
     }
 
-    /// Lets the run go on for some time, as if a reader watched it: actors act by themselves, and
-    /// many messages travel at once. If the last sentence did so, too, it is still the same run.
-    /// Clicks come at their times; returns the position of one that has no effect.
+    /// Runs the simulation for `duration_ms`, as if a reader were watching: actors act by
+    /// themselves, and many messages travel at once. Clicks come at their times. Returns the index
+    /// of the first click that has no effect.
     fn go_on(&mut self, clicks: &[Intervention], ms: u32) -> Computed<Option<usize>> {
         self.pace = Some(Pace::default());
         if ms == 0 && clicks.is_empty() {
@@ -389,6 +399,8 @@ impl<'a> Solver<'a> {
             ..self.stage
         };
 
+        // If nothing has happened since the last beat with a duration, resume its timeline, so that
+        // messages in flight keep their arrival times.
         let before = self.running.take().filter(|run| run.world == self.world);
         let first = before.as_ref().map_or(0, |run| run.events.len());
         let mut run = match before {
@@ -419,7 +431,7 @@ impl<'a> Solver<'a> {
         Ok(None)
     }
 
-    /// Adds the events of a run that has gone on for some time since it `begins`.
+    /// Records the events of a timed run that began at `start_ms`.
     fn take_all(&mut self, events: &[Event], begins: u32, ms: u32) {
         self.pace = Some(Pace {
             times: events.iter().map(|event| event.at - begins).collect(),
@@ -435,7 +447,7 @@ impl<'a> Solver<'a> {
         self.done.extend(done);
     }
 
-    /// Finds the calmest run that can go on for ever without what must eventually happen.
+    /// Finds the calmest run that can go on forever without fulfilling an `eventually` claim.
     fn go_on_without(&mut self, claim: ClaimId) -> Result<(), Failure> {
         let (rules, opening) = (self.rules, self.opening);
         let earlier = self.steps.clone();
@@ -452,8 +464,8 @@ impl<'a> Solver<'a> {
         Ok(())
     }
 
-    /// Ends a story when no message is in flight and no actor acts by itself. If actors act by
-    /// clicks, messages that have arrived may wait for one.
+    /// Ends a story: plays until no message is in flight and no actor acts by itself. If actors
+    /// need clicks, delivered messages may stay queued.
     fn let_arrive(&mut self) -> Result<(), Failure> {
         let (rules, drive) = (self.rules, self.drive);
         self.search(|nodes, at| {
@@ -463,7 +475,10 @@ impl<'a> Solver<'a> {
         })
     }
 
-    /// Finds the calmest run to a node for which `is_goal` returns true, and continues from there.
+    /// Finds the calmest run to a node for which `is_goal` holds, and advances to that node.
+    ///
+    /// This is Dijkstra's algorithm with a bucket queue. The cost of a path is its number of
+    /// exceptions, and each bucket is first in, first out, which makes ties deterministic.
     fn search(
         &mut self,
         is_goal: impl Fn(&[Node], usize) -> Computed<bool>,
@@ -482,7 +497,7 @@ impl<'a> Solver<'a> {
             STATES_MAX
         };
 
-        // The nodes that are still to be visited, by the number of exceptions on the way to them.
+        // The unvisited nodes, by the cost of the path to them.
         let mut nodes = vec![first];
         let mut rows: BTreeMap<usize, Vec<usize>> = [(0, vec![0])].into();
         let mut seen = HashSet::new();
@@ -492,6 +507,8 @@ impl<'a> Solver<'a> {
 
             while let Some(&at) = row.get(next) {
                 next += 1;
+                // Test before deduplicating: a goal may depend on the step that led to a state, and
+                // not only on the state.
                 if is_goal(&nodes, at)? {
                     self.go(nodes, at);
                     return Ok(());
@@ -516,7 +533,7 @@ impl<'a> Solver<'a> {
                         before: at,
                     });
 
-                    // Without an exception, it is visited in this round, otherwise in a later one.
+                    // A free step extends the current bucket; any other goes into a later one.
                     let node = nodes.len() - 1;
                     if extra == 0 {
                         row.push(node);
@@ -529,7 +546,7 @@ impl<'a> Solver<'a> {
         Err(Failure::Never(seen.len()))
     }
 
-    /// Continues from a state that a search has reached.
+    /// Appends the path to `nodes[index]` to the run, and continues from that state.
     fn go(&mut self, mut nodes: Vec<Node>, mut at: usize) {
         self.steps.extend(way(&nodes, at));
         self.world = nodes[at].world.clone();
@@ -542,7 +559,8 @@ impl<'a> Solver<'a> {
         self.done.extend(done.into_iter().rev());
     }
 
-    /// Drops the messages that cannot arrive, before the beat ends.
+    /// Lets the messages that cannot arrive get lost before the beat ends. Delivering such a
+    /// message drops it.
     fn lose_doomed(&mut self) -> Computed<()> {
         let flying = self.world.flying.iter();
         let doomed: Vec<Step> = flying
@@ -558,7 +576,7 @@ impl<'a> Solver<'a> {
     }
 }
 
-/// The steps from the first node to this one.
+/// Returns the steps from the root to `nodes[index]`.
 fn way(nodes: &[Node], mut at: usize) -> Vec<Step> {
     let mut way = Vec::new();
     while let Some(step) = nodes[at].step {
@@ -569,7 +587,8 @@ fn way(nodes: &[Node], mut at: usize) -> Vec<Step> {
     way
 }
 
-/// The world after a step, and what an actor did in it. `None` if the step is impossible.
+/// Applies a step to a copy of `world`. Returns the new state and what an actor did, or `None` if
+/// the step is impossible.
 fn stepped(
     rules: Rules<'_>,
     world: &World,
@@ -583,7 +602,7 @@ fn stepped(
     }))
 }
 
-/// What an actor did in a step, unless a message was lost or only began to wait.
+/// Returns what an actor did in a step, or `None` if it neither handled a message nor ran a rule.
 fn did(rules: Rules<'_>, step: Step, happened: &Happened) -> Option<ActorStep> {
     let Happened {
         actor,
@@ -616,7 +635,7 @@ fn did(rules: Rules<'_>, step: Step, happened: &Happened) -> Option<ActorStep> {
     })
 }
 
-/// Whether an actor did what a sentence waits for `who` to do.
+/// Returns whether `actor_step` is what `until` expects of `actor`.
 fn is_such(rules: Rules<'_>, until: &Until, who: ActorId, did: &ActorStep) -> bool {
     if did.who != who {
         return false;
@@ -637,8 +656,8 @@ fn is_such(rules: Rules<'_>, until: &Until, who: ActorId, did: &ActorStep) -> bo
     }
 }
 
-/// The step that comes before all others, if there is one: a message that has arrived is handled
-/// immediately, and actors that act by themselves do so as soon as their guards hold.
+/// Returns the step that takes priority over all others, if any: a delivered message is handled at
+/// once, and automatic actions run as soon as their guards hold.
 fn immediate(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Option<Step>> {
     for actor in rules.cluster.actors() {
         let next = world.next(rules, actor, |trigger| {
@@ -649,7 +668,7 @@ fn immediate(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Option<S
         }
     }
 
-    // Where readers deliver messages, all others arrive at once.
+    // If readers deliver certain messages by hand, all others arrive at once.
     let next = world
         .flying
         .iter()
@@ -657,7 +676,7 @@ fn immediate(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Option<S
     Ok(next.map(|flying| Step::Deliver(flying.id)))
 }
 
-/// Whether an action waits for time or for a click.
+/// Returns whether a trigger needs a message, a timeout or a click.
 fn waits(trigger: &Trigger) -> bool {
     !matches!(
         trigger,
@@ -669,8 +688,8 @@ fn waits(trigger: &Trigger) -> bool {
     )
 }
 
-/// The steps that can happen by themselves, each with its number of exceptions to the rules of a
-/// calm run.
+/// Returns the steps that can happen by themselves, each with its cost: the number of exceptions to
+/// the rules of a calm run.
 fn moves(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Vec<(Step, usize)>> {
     if let Some(step) = immediate(rules, drive, world)? {
         return Ok(vec![(step, 0)]);
@@ -681,6 +700,8 @@ fn moves(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Vec<(Step, u
         .filter(|flying| will_arrive(rules, world, flying))
         .collect();
 
+    // The oldest message is free, and any other costs one exception. If channels keep order, only
+    // the first message of each can arrive.
     let mut moves = Vec::new();
     let mut channels = BTreeSet::new();
     for flying in &arriving {
@@ -699,7 +720,7 @@ fn moves(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Vec<(Step, u
             continue;
         }
 
-        // An actor does not time out while a message from it or to it is under way.
+        // An actor does not time out while a message from it or to it is in flight.
         let is_busy = arriving
             .iter()
             .any(|flying| flying.from == actor || flying.to == actor);
@@ -707,6 +728,7 @@ fn moves(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Vec<(Step, u
         for choice in world.acting(rules, actor).enabled()? {
             let role = &rules.program.roles[rules.cluster.role(actor)];
             let trigger = &role.rules[choice.rule].trigger;
+            // A timeout is one exception, and acting while messages are in flight is another.
             let cost = match trigger {
                 Trigger::Action { by_hand: true, .. } => continue,
                 Trigger::Action { after: Some(_), .. } if is_busy => continue,
@@ -719,7 +741,7 @@ fn moves(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Vec<(Step, u
     Ok(moves)
 }
 
-/// A text without tags and signs of emphasis, for counting and comparing.
+/// Removes HTML tags, emphasis and code marks, for counting and comparing words.
 fn without_markup(text: &str) -> String {
     let mut plain = String::new();
     let mut is_tag = false;
