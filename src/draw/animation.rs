@@ -1,11 +1,11 @@
 //! Turns a scene's story into a single animated picture: either an SVG that needs no script, for
 //! pages that only accept images, or part of an HTML page, which then controls when it plays.
 //!
-//! Anything that changes is drawn once for each way it looks, and each version is visible only
-//! while it applies. All animations share one CSS clock, which starts over after a pause. Where
-//! animation is off, a single moment is shown: the end for an SVG, and for a page the end of the
-//! sentence with the most messages in flight. In the SVG, readers who prefer reduced motion also
-//! see all the sentences at once.
+//! Anything that changes is drawn once per version, and each version is visible only while it
+//! applies. All CSS animations have the same duration and loop after a pause. Where animation is
+//! off, a poster frame is shown: the end for an SVG, and for a page the end of the sentence with
+//! the most messages in flight. In the SVG, readers who prefer reduced motion also see all the
+//! sentences at once.
 
 use crate::draw::area::{Area, Point, point};
 use crate::draw::arrangement::Arrangement;
@@ -38,26 +38,26 @@ const FADE_MS: u32 = 120;
 const WIDTH: i32 = 600;
 /// The margin at the edges, in units.
 const RIM: i32 = 14;
-/// The font size and the line height of sentences, in units.
+/// The font size and the line height of subtitles, in units.
 const LETTERS: (i32, i32) = (17, 23);
 
-/// The title, language and style of a picture.
+/// The title, language and CSS of a standalone SVG.
 #[derive(Clone, Copy, Debug)]
 pub struct About<'a> {
     /// Its title.
     pub title: &'a str,
     /// Its language tag.
     pub language: &'a str,
-    /// Its style rules.
+    /// Its CSS.
     pub style: &'a str,
 }
 
-/// The time until the picture of a scene starts over, in milliseconds.
+/// Returns the duration of one loop of the animation, including the final pause.
 pub fn length_ms(play: &Play) -> u32 {
     play.story.times.ends.last().map_or(0, |end| end + PAUSE_MS)
 }
 
-/// Draws a scene's story as an SVG that plays by itself.
+/// Draws a scene's story as a standalone animated SVG.
 pub fn draw(scene: &Scene, play: &Play, looks: &Looks, about: About<'_>) -> String {
     let end = length_ms(play);
     let mut clock = Clock::new("", end, end - 1);
@@ -84,8 +84,8 @@ pub fn draw(scene: &Scene, play: &Play, looks: &Looks, about: About<'_>) -> Stri
     let (said, height) = said(play, &sentences, top, is_right_to_left, &mut clock);
 
     let seconds = number(f64::from(clock.end) / 1000.0);
-    // Programs that do not know `var()` would paint everything black. They do not know `@supports`
-    // or this media query either, so they ignore the style, and use the attributes.
+    // Programs that do not support `var()` would paint everything black. They support neither
+    // `@supports` nor the `media` attribute below, so they ignore the CSS and use the attributes.
     let style = format!(
         "@supports (color: var(--ink)) {{{}\n.timed{{animation-duration:{seconds}s}}{}}}",
         about.style, clock.frames
@@ -118,18 +118,18 @@ pub fn draw(scene: &Scene, play: &Play, looks: &Looks, about: About<'_>) -> Stri
     written
 }
 
-/// A picture that is part of a page, and plays when the page tells it to.
+/// An animation that is part of a page, which controls when it plays.
 #[derive(Clone, Debug, Default)]
 pub struct Preview {
     /// The `<svg class="moving">` element.
     pub svg: String,
-    /// The CSS rules that animate the picture and its sentences.
+    /// The CSS rules that animate the picture and its subtitles.
     pub style: String,
-    /// Its sentences.
+    /// Its subtitles.
     pub said: Vec<Said>,
 }
 
-/// A sentence beside a picture.
+/// A sentence that is displayed beside an animation during its beat.
 #[derive(Clone, Debug, Serialize)]
 pub struct Said {
     /// The sentence.
@@ -138,11 +138,12 @@ pub struct Said {
     pub class: String,
 }
 
-/// Draws a scene's story as part of a page. All names in its style begin with `name`.
+/// Draws a scene's story for embedding in a page. All names in its CSS begin with `prefix`.
 pub fn preview(scene: &Scene, play: &Play, looks: &Looks, name: &str) -> Preview {
     let end = length_ms(play);
     let run = Run::of(scene, play, looks);
 
+    // Candidates for the poster frame: the last millisecond of each beat.
     let ends = play.story.times.ends.iter().map(|end| end - 1);
     let rest = courses::busiest(&run.flights.courses, &run.arrangement, ends);
     let mut clock = Clock::new(name, end, rest);
@@ -187,12 +188,12 @@ pub fn preview(scene: &Scene, play: &Play, looks: &Looks, name: &str) -> Preview
     }
 }
 
-/// Everything in a picture that changes.
+/// A story, laid out and ready to be animated.
 struct Run<'a> {
     scene: &'a Scene,
     play: &'a Play,
     looks: &'a Looks,
-    /// The scene after each event, with the time from which it looks like that, in milliseconds.
+    /// The scene after each event, with the time of the event in milliseconds.
     states: Vec<(u32, Scene)>,
     arrangement: Arrangement,
     flights: Flights,
@@ -205,7 +206,7 @@ impl<'a> Run<'a> {
         let first = if is_drawn { scene } else { &states[0].1 };
         let arrangement = layout::arrange(first, FRAME);
 
-        // The lines of actors show their messages, too.
+        // A sequence diagram has arrows instead of moving messages.
         let flights = if is_drawn {
             Flights {
                 courses: Vec::new(),
@@ -256,8 +257,8 @@ impl<'a> Run<'a> {
         world.add(stage::names(scene, looks, arrangement))
     }
 
-    /// Draws every message while it is in flight, and for a while after it was lost. A line that
-    /// the picture does not have is shown meanwhile.
+    /// Draws every message while it is in flight, and for a while after it was lost. If the picture
+    /// has no connection for it, one is shown for that time.
     fn messages(&self, clock: &mut Clock) -> Group {
         let mut lines = Group::new();
         let mut pills = Group::new();
@@ -270,7 +271,7 @@ impl<'a> Run<'a> {
                 lines = lines.add(clock.seen(Group::new().add(line), &course.time, false));
             }
 
-            // What moves is drawn in the middle, and then moved.
+            // A moving message is drawn at the origin, and its keyframes translate it.
             let mut place = course.at(course.time.start);
             if !course.is_lost {
                 (place.x, place.y) = (0, 0);
@@ -291,7 +292,7 @@ impl<'a> Run<'a> {
     }
 }
 
-/// The sentence of each beat, followed by the verdict if the run reaches one in that beat.
+/// Returns the sentence of each beat, followed by the verdict if the run reaches one in that beat.
 fn sentences(play: &Play) -> Vec<String> {
     play.story
         .beats
@@ -304,7 +305,7 @@ fn sentences(play: &Play) -> Vec<String> {
         .collect()
 }
 
-/// The scene after each event, with the time from which it looks like that, in milliseconds.
+/// Replays the story, and returns the scene after each event with its time in milliseconds.
 fn states(scene: &Scene, play: &Play) -> Vec<(u32, Scene)> {
     let mut world = play.opening.clone();
     let mut states = vec![(0, still(scene, play, &world))];
@@ -319,20 +320,20 @@ fn states(scene: &Scene, play: &Play) -> Vec<(u32, Scene)> {
     states
 }
 
-/// The animation rules that show each part of the picture at the right time.
+/// Collects the CSS animations that show each part of the picture at the right time.
 struct Clock {
-    /// The prefix of all rule names.
+    /// The prefix of all animation names.
     name: String,
-    /// When the animation starts over, in milliseconds.
+    /// The duration of one loop.
     end: u32,
-    /// The moment that is shown where animation is off, in milliseconds.
+    /// The time of the frame that is shown where animation is off.
     rest: u32,
     /// The `@keyframes` rules, and a class for each.
     frames: String,
-    /// The number of rules that move a message.
+    /// The number of animations that move a message, which numbers their names.
     n_moves: usize,
-    /// The names of the rules for parts that are visible for a span of time. The key is the start,
-    /// the end, and whether the part is highlighted at first.
+    /// The names of the visibility animations so far, for reuse. The key is the start, the end, and
+    /// whether the part is highlighted at first.
     spans: BTreeMap<(u32, u32, bool), String>,
 }
 
@@ -352,7 +353,8 @@ impl Clock {
         number(f64::from(at.min(self.end)) * 100.0 / f64::from(self.end)) + "%"
     }
 
-    /// Shows a part of the picture only during `span`, highlighted at first if `is_fresh`.
+    /// Wraps `part` so that it is visible only during `interval`, at first highlighted if
+    /// `highlight`.
     fn seen(&mut self, part: Group, span: &Range<u32>, is_fresh: bool) -> Group {
         if *span == (0..self.end) {
             return part;
@@ -361,7 +363,8 @@ impl Clock {
         self.timed("timed", &name, span).add(part)
     }
 
-    /// The class for parts that are visible during `span`, highlighted at first if `is_fresh`.
+    /// Returns the class that makes a part visible during `interval`, at first highlighted if
+    /// `highlight`. Adds its keyframes if they are new.
     fn named(&mut self, span: &Range<u32>, is_fresh: bool) -> String {
         let key = (span.start, span.end, is_fresh);
         if let Some(name) = self.spans.get(&key) {
@@ -398,8 +401,8 @@ impl Clock {
         name
     }
 
-    /// A group animated by the rule called `name`. Where animation is off, the group is visible if
-    /// `span` contains the moment that is shown.
+    /// Creates a group with the animation `name`. Where animation is off, the group is visible if
+    /// `interval` contains the poster frame.
     fn timed(&self, class: &str, name: &str, span: &Range<u32>) -> Group {
         let group = Group::new().set("class", format!("{class} {name}"));
         if span.contains(&self.rest) {
@@ -409,7 +412,7 @@ impl Clock {
         }
     }
 
-    /// Moves a message along its course.
+    /// Wraps the pill of a message so that it fades in, follows its trajectory, and fades out.
     fn moves(&mut self, pill: Group, course: &Course) -> Group {
         let Course { stops, time, .. } = course;
         let name = format!("{}m{}", self.name, self.n_moves);
@@ -434,7 +437,7 @@ impl Clock {
             write!(self.frames, "{seen},to{{opacity:1}}")
         };
 
-        // It waits at its first stop until it begins, and stays at its last one.
+        // The first waypoint also applies from 0%, and the last one until the end of the loop.
         let mut before = "0%,";
         let mut place = point(0, 0);
 
@@ -493,7 +496,7 @@ fn changing(
     group
 }
 
-/// The spans of time in which the result of `of` stays the same, each with its first scene.
+/// Splits `within` into intervals in which `key` is constant, each with its first scene.
 fn spans<T: PartialEq>(
     states: &[(u32, Scene)],
     within: Range<u32>,
@@ -538,7 +541,7 @@ fn highlights(
     group
 }
 
-/// When a beat is shown, in milliseconds; the last one stays until the end.
+/// Returns when a beat is shown, in milliseconds. The last one stays until `end_ms`.
 fn beat_span(play: &Play, nth: usize, end: u32) -> Range<u32> {
     let ends = &play.story.times.ends;
     let start = nth.checked_sub(1).map_or(0, |before| ends[before]);
@@ -546,8 +549,8 @@ fn beat_span(play: &Play, nth: usize, end: u32) -> Range<u32> {
     start..if is_last { end } else { ends[nth] }
 }
 
-/// Draws each sentence below the picture while it is current, with marks for how many there are.
-/// Also returns the height of the whole picture.
+/// Draws each sentence below the picture while it is current, above a progress bar with one segment
+/// per sentence. Also returns the height of the whole picture.
 fn said(
     play: &Play,
     sentences: &[String],
@@ -575,7 +578,7 @@ fn said(
         }
         group = group.add(clock.seen(text, &span, false));
 
-        // A mark for each sentence, which is filled from its beginning on.
+        // The segment of a sentence is filled once it has begun.
         let place = if is_right_to_left {
             count - 1 - nth
         } else {
@@ -597,9 +600,9 @@ fn said(
     (group, bottom + 4 + RIM)
 }
 
-/// Breaks a text into as few lines as possible, all of about the same length.
+/// Wraps a text into as few lines as possible, all of about the same length.
 fn balanced(text: &str, size: i32) -> Vec<String> {
-    // `measure` assumes bold text, and this is regular.
+    // `measure` assumes bold text, and regular text is about a tenth narrower.
     let size = size * 9 / 10;
     let words = WordWidths::of(text);
     let widest = WIDTH - 4 * RIM;
@@ -610,7 +613,8 @@ fn balanced(text: &str, size: i32) -> Vec<String> {
     measure::wrap(text, size, width.unwrap_or(widest))
 }
 
-/// Draws all sentences, for readers who prefer reduced motion, at this height and as large as fits.
+/// Draws all sentences as a numbered list for readers who prefer reduced motion, in the largest
+/// font that fits into `y_range`.
 fn all_said(sentences: &[String], is_right_to_left: bool, height: Range<i32>) -> Group {
     let room = height.end - height.start - RIM;
     let width = WIDTH - 4 * RIM;
@@ -620,6 +624,7 @@ fn all_said(sentences: &[String], is_right_to_left: bool, height: Range<i32>) ->
         .collect();
 
     let words: Vec<_> = numbered.iter().map(|it| WordWidths::of(it)).collect();
+    // The line height is 5/4, and 9/10 converts from bold to regular widths.
     let fits = |size: &i32| {
         let lines = words.iter().map(|it| it.n_lines(size * 9 / 10, width));
         i32::try_from(lines.sum::<usize>()).unwrap_or(i32::MAX / 100) * size * 5 / 4 < room

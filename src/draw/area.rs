@@ -1,28 +1,28 @@
-//! Points and rectangles in a picture. All lengths are in its units.
+//! Points, sizes and rectangles, in SVG user units. The origin is the centre of the picture.
 
 /// A point in a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
-    /// The distance from the middle of the picture to the right.
+    /// The horizontal position; it grows to the right.
     pub x: i32,
-    /// The same downwards.
+    /// The vertical position; it grows downwards.
     pub y: i32,
 }
 
-/// Shortens lists of points.
+/// Shorthand for `Point { x, y }`.
 #[inline]
 pub const fn point(x: i32, y: i32) -> Point {
     Point { x, y }
 }
 
 impl Point {
-    /// The value of `transform` that moves something from the middle of the picture to here.
+    /// Returns the SVG `transform` that moves the origin to this point.
     pub fn translate(self) -> String {
         format!("translate({} {})", self.x, self.y)
     }
 }
 
-/// How large something is.
+/// A width and a height.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Size {
     /// The distance from the left edge to the right.
@@ -45,7 +45,7 @@ pub struct Area {
 }
 
 impl Area {
-    /// The area of this size around a point.
+    /// Creates a rectangle from its centre and its size.
     #[inline]
     pub fn around(Point { x, y }: Point, Size { width, height }: Size) -> Area {
         Area {
@@ -56,7 +56,7 @@ impl Area {
         }
     }
 
-    /// The area between two corners.
+    /// Creates a rectangle from two corners.
     pub fn between(one: Point, other: Point) -> Area {
         Area {
             x: (one.x + other.x) / 2,
@@ -79,7 +79,7 @@ impl Area {
         }
     }
 
-    /// The value of `viewBox` that shows exactly this area.
+    /// Returns the `viewBox` that shows exactly this rectangle.
     pub fn view_box(self) -> String {
         format!(
             "{} {} {} {}",
@@ -110,14 +110,15 @@ impl Area {
         self.y + self.height / 2
     }
 
-    /// Whether the two areas overlap or are less than `air` apart.
+    /// Whether the rectangles overlap or are less than `margin` apart.
     #[inline]
     pub fn meets(self, other: Area, air: i32) -> bool {
+        // Both sides are doubled, so that halving the sizes does not round.
         2 * (self.x - other.x).abs() < self.width + other.width + 2 * air
             && 2 * (self.y - other.y).abs() < self.height + other.height + 2 * air
     }
 
-    /// Whether the other area lies inside.
+    /// Whether `other` lies completely inside.
     #[inline]
     pub fn contains(self, other: Area) -> bool {
         self.left() <= other.left()
@@ -126,7 +127,7 @@ impl Area {
             && other.bottom() <= self.bottom()
     }
 
-    /// The smallest area that covers both.
+    /// Returns the bounding box of both rectangles.
     pub fn union(self, other: Area) -> Area {
         Area::between(
             point(self.left().min(other.left()), self.top().min(other.top())),

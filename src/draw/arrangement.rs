@@ -1,4 +1,4 @@
-//! Where everything in a picture is: what the layout finds, and all drawing uses.
+//! The result of the layout: the position of everything in a picture, which all drawing uses.
 
 use crate::draw::area::{Area, Point, Size};
 use crate::draw::card::{Card, Letters};
@@ -6,31 +6,31 @@ use crate::draw::figure;
 use crate::scene::cast::Actor;
 use std::collections::BTreeMap;
 
-/// Where everything in a picture is, relative to its centre (0, 0).
+/// The position of everything in a picture, relative to its centre (0, 0).
 #[derive(Clone, Debug)]
 pub struct Arrangement {
     /// The font size and the row height.
     pub letters: Letters,
     /// The card of each role.
     pub cards: Vec<Card>,
-    /// The area of each actor.
+    /// The bounding box of each actor, including its speech bubble.
     pub at: BTreeMap<Actor, Area>,
     /// The lines along which messages travel.
     pub connections: Vec<Connection>,
-    /// The position of each role's name: the middle of its column, or the start of its row.
+    /// The anchor of each role's name: the middle of its column, or the start of its row.
     pub names: Vec<Point>,
     /// The box around some roles, if there is one.
     pub cluster: Option<Area>,
     /// The maximum number of lines in a message.
     pub lines: usize,
-    /// The size of the picture: that of its [`Room`], or more if the cast does not fit there.
+    /// The size of the picture: that of its viewport, or more if the cast does not fit there.
     pub size: Size,
     /// Whether roles are arranged in rows.
     pub is_tall: bool,
 }
 
 impl Arrangement {
-    /// The area of an actor without its speech bubble.
+    /// Returns the bounding box of an actor without its speech bubble.
     pub fn body(&self, actor: Actor) -> Area {
         let at = self.at[&actor];
         let body = figure::outline(&self.cards[actor.role], 0);
@@ -51,7 +51,7 @@ pub struct Connection {
     pub to: Actor,
     /// Its corners, including the two ends.
     pub corners: Vec<Point>,
-    /// The points at which its messages cover no card, in order.
+    /// The longest run of sample points at which a message covers no card.
     pub seen: Vec<Point>,
     /// Whether it passes behind no other actor, and its messages are visible without interruption.
     pub is_clear: bool,

@@ -6,19 +6,19 @@ use crate::draw::area::{Point, Size, point};
 use crate::draw::measure;
 use crate::scene::{Scene, ShownRegister, ValueForm};
 
-/// The most cells of a list that a card shows. Of a longer list, it shows the last ones, and how
-/// many are hidden.
+/// The maximum number of cells of a list on a card. Of a longer list, the card shows the last
+/// entries and how many are hidden.
 pub const CELLS_MAX: usize = 4;
-/// The width of the sign for hidden entries, in hundredths of the font size. It takes the place of
-/// the first cell, but if there is room for only one, it stands beside that.
+/// The width of the overflow marker (`+2…`), in percent of the font size. It replaces the first
+/// cell, or stands beside it if there is only one.
 pub const HIDDEN: i32 = 190;
-/// The maximum width of all cells of a list together, in hundredths of the font size.
+/// The maximum width of all cells of a list together, in percent of the font size.
 const CELLS_WIDTH_MAX: i32 = 780;
 
-/// The smallest font size of names, in units.
+/// The font size below which labels no longer shrink faster than values, in units.
 const NAME_MIN: i32 = 15;
 
-/// The distance between a badge and the speech bubble beside it, in hundredths of the font size.
+/// The gap between a badge and the speech bubble beside it, in percent of the font size.
 pub const TO_BUBBLE: i32 = 45;
 
 /// How the parts of a card are arranged.
@@ -36,7 +36,7 @@ pub enum Form {
     Aside,
 }
 
-/// All forms, the best-looking first, each with its price (see [`crate::draw::layout`]).
+/// All forms, the best-looking first, each with its cost (see [`crate::draw::layout`]).
 pub const FORMS: [(Form, i32); 5] = [
     (Form::Rows, 0),
     (Form::Stack, 3),
@@ -55,26 +55,26 @@ pub struct Letters {
 }
 
 impl Letters {
-    /// The font size of names and messages: four fifths of that of values, but no smaller than
-    /// everybody can read.
+    /// Returns the font size of register names and messages: four fifths of that of values, but at
+    /// least `LABEL_SIZE_MIN`, unless values are smaller still.
     #[inline]
     pub fn name(self) -> i32 {
         (self.value * 4 / 5).max(self.value.min(NAME_MIN))
     }
 
-    /// This many hundredths of the font size of names.
+    /// Converts a length in percent of the label font size to units.
     fn wide(self, hundredths: i32) -> i32 {
         self.name() * hundredths / 100
     }
 
-    /// This many hundredths of the font size of values.
+    /// Converts a length in percent of the value font size to units.
     #[inline]
     pub fn part(self, hundredths: i32) -> i32 {
         self.value * hundredths / 100
     }
 }
 
-/// Where the parts of an actor are, relative to the centre of the area it takes up.
+/// The layout of an actor, relative to the centre of its bounding box.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Card {
     /// The full width, speech bubble included.
@@ -85,17 +85,17 @@ pub struct Card {
     pub height: i32,
     /// The part of the height that is reserved at the top for the speech bubble.
     pub above: i32,
-    /// How far the centre of the body is from that of the area, if the speech bubble is beside it.
+    /// The horizontal offset of the body's centre, if the speech bubble is beside it; otherwise 0.
     pub aside: i32,
     /// The centre of the badge.
     pub badge: Point,
     /// The radius of the badge.
     pub radius: i32,
-    /// The place of each register.
+    /// The position of each register.
     pub slots: Vec<Slot>,
 }
 
-/// The place of a register on its card.
+/// The position of a register on its card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Slot {
     /// Where its name begins.
@@ -115,11 +115,11 @@ impl Card {
     }
 }
 
-/// How much room the contents of a role's cards need.
+/// The measurements of what the cards of a role contain, independent of the font size.
 #[derive(Clone, Debug)]
 pub struct Contents {
     registers: Vec<Widths>,
-    /// The width of the longest text that they say, in hundredths of the font size of values.
+    /// The width of their widest speech bubble, in percent of the value font size.
     says: i32,
     /// Whether there are lists. Their cells are taller than text.
     has_cells: bool,
@@ -127,7 +127,7 @@ pub struct Contents {
     free_side: i32,
 }
 
-/// The widths of the name and the value of a register, in hundredths of their font sizes.
+/// The widths of the name and the value of a register, in percent of their font sizes.
 #[derive(Clone, Copy, Debug, Default)]
 struct Widths {
     name: i32,
@@ -147,6 +147,7 @@ impl Contents {
             registers.resize(registers.len().max(shown.len()), Widths::default());
 
             for (known, register) in registers.iter_mut().zip(shown) {
+                // The width at font size 100 is the width in percent.
                 known.name = known.name.max(measure::regular(&register.name, 100));
                 known.value = known.value.max(width(register));
                 has_cells |= matches!(register.form, ValueForm::Cells { .. });
@@ -174,25 +175,27 @@ impl Contents {
     }
 }
 
-/// The maximum width of a register's value, in hundredths of the font size.
+/// Returns the maximum width of a register's value, in percent of the font size.
 fn width(register: &ShownRegister) -> i32 {
     match &register.form {
+        // Even an empty value gets the width of one digit.
         ValueForm::Text(widest) => measure::bold(widest, 100).max(measure::bold("8", 100)),
         ValueForm::Cells { widest, most, .. } => {
             let cells = cells(&register.form);
             let hidden = if cells == 1 && *most > 1 { HIDDEN } else { 0 };
             count(cells) * cell(widest) + hidden
         }
+        // `figure` draws the dots 0.95em apart.
         ValueForm::Dots { members, .. } => count(members.len()) * 95,
     }
 }
 
-/// The width of a cell of a list, in hundredths of the font size.
+/// Returns the width of a list cell with this text, padding included, in percent of the font size.
 pub fn cell(widest: &str) -> i32 {
     (measure::bold(widest, 100) + 50).max(140)
 }
 
-/// How many cells of a list a card shows.
+/// Returns how many cells of a list a card shows; 0 for other values.
 pub fn cells(form: &ValueForm) -> usize {
     let ValueForm::Cells { most, widest, .. } = form else {
         return 0;
@@ -205,12 +208,13 @@ fn count(of: usize) -> i32 {
     i32::try_from(of).expect("a scene limits what it shows")
 }
 
-/// The width of a speech bubble, in hundredths of the font size of values.
+/// Returns the width of a speech bubble, in percent of the value font size.
 pub fn bubble(says: &str) -> i32 {
+    // Its text is set at 0.8em, with a padding of 0.5em at each side.
     measure::regular(says, 80) + 100
 }
 
-/// Arranges the card of a role in this form.
+/// Lays out the card of a role in this form.
 pub fn card(contents: &Contents, form: Form, letters: Letters) -> Card {
     let card = match form {
         _ if contents.is_bare() => badge(letters.part(160)),
@@ -251,7 +255,7 @@ pub fn card(contents: &Contents, form: Form, letters: Letters) -> Card {
     }
 }
 
-/// A badge without registers.
+/// Returns the card of an actor without registers, which is just a badge.
 pub fn badge(radius: i32) -> Card {
     let size = 2 * radius;
     Card {
@@ -266,14 +270,14 @@ pub fn badge(radius: i32) -> Card {
     }
 }
 
-/// Arranges names and values beside the badge, in this many columns.
+/// Lays out names and values beside the badge, in `n_columns` columns.
 fn beside(contents: &Contents, columns: usize, letters: Letters) -> Card {
     let pad = letters.row * 44 / 100;
     let radius = letters.part(125);
     let rows = contents.registers.len().div_ceil(columns);
     let height = (2 * radius + pad).max(count(rows) * letters.row + pad);
 
-    // Places are measured from the left edge, until the width is known.
+    // Positions are relative to the left edge until the width is known.
     let mut left = pad + 2 * radius + pad;
     let mut slots = Vec::new();
 
@@ -311,7 +315,7 @@ fn beside(contents: &Contents, columns: usize, letters: Letters) -> Card {
     }
 }
 
-/// Arranges names and values below the badge, each name above its value if `is_tower`.
+/// Lays out names and values below the badge, each name above its value if `is_tower`.
 fn below(contents: &Contents, is_tower: bool, letters: Letters) -> Card {
     let pad = letters.part(50);
     let radius = letters.part(120);

@@ -1,9 +1,9 @@
-//! Turns two actors and their places into the line along which their messages travel.
+//! Routes the line along which the messages between two actors travel.
 //!
-//! A line runs straight from card to card unless another actor is in the way. In that case it goes
-//! around, along a lane below all cards (on a phone, to their right). Actors that stand in a column
-//! and send to each other have lines beside it, each on its own track. Messages are visible on the
-//! part of the line where they cover no card.
+//! A line runs straight from card to card unless another actor is in the way. In that case it takes
+//! a detour along a lane below all cards (on a phone, to their right). Actors that stand in a
+//! column and send to each other have lines beside it, each on its own track. Messages are visible
+//! on the part of the line where they cover no card.
 
 use crate::draw::area::{Area, Point, Size, point};
 use crate::draw::arrangement::{Arrangement, Connection};
@@ -15,7 +15,7 @@ use crate::scene::cast::Actor;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The number of points per segment of a line at which we check whether a message covers a card.
+/// The number of samples per segment at which a message is tested against the cards.
 const POINTS: i32 = 30;
 /// The distance that messages keep from cards, so that they do not touch the rings around them.
 /// `web/player/draw/connections.js` uses one less, because positions are rounded.
@@ -25,20 +25,20 @@ pub const CLEAR: i32 = RING + 2;
 const BEND: i32 = CLEAR + 5;
 /// The minimum length of the part on which a message is visible.
 const SEEN_MIN: i32 = 8;
-/// The size of a line's rounded corners.
+/// The radius of a line's rounded corners.
 const CORNER: i32 = 30;
-/// The minimum distance between two lines that run side by side.
+/// The minimum distance between two tracks.
 const TRACK: i32 = 9;
-/// The same for lines that go around all actors.
+/// The distance between two detours.
 const LANE: i32 = 6;
 /// The minimum number of characters in a text that is broken into two lines.
 const LINE_MIN: usize = 10;
 
-/// How the lines run that cannot go straight.
+/// The routes of the lines that cannot go straight.
 pub struct Lane<'a> {
-    /// The lines that go around all actors, in order from the inside to the outside.
+    /// The lines that take a detour around all actors, innermost first.
     pub around: Vec<(Actor, Actor)>,
-    /// The height of the messages there; on a phone, their width.
+    /// The height of the messages on detours; on a phone, their width.
     pub thick: i32,
     /// The tracks beside each role whose actors stand in a column and send to each other.
     pub tracks: BTreeMap<usize, &'a Tracks>,
@@ -54,12 +54,12 @@ pub type Tracks = BTreeMap<(Actor, Actor), Track>;
 pub struct Track {
     /// The side of the column: -1 is left, 1 is right.
     pub side: i32,
-    /// How far out it is: 0 is next to the column.
+    /// Its position from the column outwards, from 0.
     pub nth: i32,
 }
 
-/// The lines between these pairs of roles, which go around all actors, from the inside to the
-/// outside. In this order, they do not cross.
+/// Returns the connections between these pairs of roles in the order in which their detours nest,
+/// innermost first, so that they do not cross.
 pub fn around_all(scene: &Scene, roles: &BTreeSet<(usize, usize)>) -> Vec<(Actor, Actor)> {
     if roles.is_empty() {
         return Vec::new();
@@ -75,7 +75,7 @@ pub fn around_all(scene: &Scene, roles: &BTreeSet<(usize, usize)>) -> Vec<(Actor
     lines
 }
 
-/// The width of the lane for these lines.
+/// Returns the width of the lane that holds these detours; 0 if there are none.
 pub fn lane_width(lines: &[(Actor, Actor)], thick: i32) -> i32 {
     match i32::try_from(lines.len()) {
         Ok(count @ 1..) => thick + 2 * CLEAR + LANE * (count - 1),
@@ -83,9 +83,12 @@ pub fn lane_width(lines: &[(Actor, Actor)], thick: i32) -> i32 {
     }
 }
 
-/// The lines beside a role whose actors stand in a column and send to each other. If `is_tall`,
-/// neighbours reach each other through the gap between them, and lines of other roles go past, too.
-/// Lines share a track only if one ends before the other begins.
+/// Assigns tracks to the lines beside a role whose actors stand in a column and send to each other.
+/// If `is_tall`, neighbours reach each other through the gap between them, and lines to other roles
+/// pass the column, too.
+///
+/// Greedy interval colouring: shorter lines get the inner tracks, and lines share a track only if
+/// one ends before the other begins.
 pub fn tracks(scene: &Scene, role: usize, is_tall: bool) -> Tracks {
     let column = Column {
         scene,
@@ -124,7 +127,7 @@ struct Column<'a> {
 }
 
 impl Column<'_> {
-    /// Where an actor stands along the column.
+    /// Returns the position of an actor along the column. Other roles come before or after it.
     fn place(&self, actor: Actor) -> i32 {
         match actor.role.cmp(&self.role) {
             Ordering::Less => 0,
@@ -141,23 +144,24 @@ impl Column<'_> {
             || is_of_one && self.is_tall && self.place(b) - self.place(a) > 1
     }
 
-    /// The side on which it does: -1 is left, 1 is right.
+    /// Returns the side of the column on which that line runs: -1 is left, 1 is right.
     fn side(&self, a: Actor, b: Actor) -> i32 {
         let roles = &self.scene.cast.roles;
         let other = if a.role == self.role { b } else { a };
         let is_right = if other.role == self.role {
-            // The other side of the first column is free.
+            // The first column has its tracks on the left, where no other role is.
             self.role > 0 || roles.len() == 1 || self.is_tall
         } else {
+            // The side that is nearer to the actor in the other role's row.
             2 * other.number > roles[other.role].1 + 1
         };
         if is_right { 1 } else { -1 }
     }
 }
 
-/// The distance from one track to the next, and the width of all tracks on one side of a column.
-/// Wide enough for messages of this width if there are few tracks; on a phone, messages rest in the
-/// gaps between the actors.
+/// Returns the distance from one track to the next, and the width of all tracks on one side of a
+/// column. If there are few tracks, messages fit side by side on them. On a phone, messages rest in
+/// the gaps between the actors instead.
 pub fn width(tracks: &Tracks, message: i32, is_tall: bool) -> (i32, i32) {
     let count = tracks
         .values()
@@ -168,18 +172,20 @@ pub fn width(tracks: &Tracks, message: i32, is_tall: bool) -> (i32, i32) {
         return (TRACK, if count == 0 { 0 } else { CLEAR + TRACK * count });
     }
 
+    // Many tracks move closer together, to span about one and a half messages.
     let step = (message + 4)
         .min(message * 3 / 2 / (count - 1).max(1))
         .max(TRACK);
     (step, 2 * CLEAR + 2 + message + step * (count - 1).max(0))
 }
 
-/// Breaks a message's text into one or two lines, which are written in the same direction.
+/// Breaks the text of a message into at most two lines, at the space nearest to its middle.
 pub fn lines(text: &str, lines: usize) -> Vec<String> {
     let spaces = text.match_indices(' ').map(|(at, _)| at);
     match spaces.min_by_key(|at| (*at).max(text.len() - at - 1)) {
         Some(at) if lines > 1 && text.chars().count() >= LINE_MIN => {
-            // The second line may begin with a foreign word.
+            // The second line may begin with a foreign word. If the text is in a right-to-left
+            // script (U+0590 to U+08FF), a right-to-left mark keeps its direction.
             let first = text.chars().find(|character| character.is_alphabetic());
             let is_right_to_left = matches!(first, Some('\u{590}'..='\u{8FF}'));
             let mark = if is_right_to_left { "\u{200F}" } else { "" };
@@ -189,8 +195,8 @@ pub fn lines(text: &str, lines: usize) -> Vec<String> {
     }
 }
 
-/// The size of a message with this text on up to `count` lines; with 0 lines it is a dot.
-/// `web/player/draw/pill.js` measures the same.
+/// Returns the size of a message with this text on up to `lines_max` lines; with 0 lines it is a
+/// dot. `web/player/draw/pill.js` measures the same.
 pub fn pill(text: &str, letters: Letters, count: usize) -> Size {
     let size = letters.name();
     if count == 0 {
@@ -217,7 +223,7 @@ pub fn are_clear(arrangement: &Arrangement) -> bool {
         .all(|connection| connection.is_clear)
 }
 
-/// The line between two actors, for messages of this size.
+/// Routes the line between two actors, for messages of this size.
 pub fn between(
     arrangement: &Arrangement,
     from: Actor,
@@ -272,8 +278,8 @@ pub fn between(
     }
 }
 
-/// The middle of the edge that faces the other card. If roles are arranged in columns, that is the
-/// left or the right one, except within a column.
+/// Returns the middle of the edge that faces the other card. If roles are arranged in columns, that
+/// is the left or the right edge, except within a column.
 fn side(card: Area, other: Area, is_tall: bool) -> Point {
     let is_beside = 2 * (card.x - other.x).abs() >= card.width + other.width;
     let is_above = 2 * (card.y - other.y).abs() >= card.height + other.height;
@@ -288,11 +294,11 @@ fn side(card: Area, other: Area, is_tall: bool) -> Point {
     }
 }
 
-/// Where the line between the centres of two cards leaves the first card.
+/// Returns where the line between the centres of two cards leaves the first card.
 fn edge(card: Area, other: Area) -> Point {
     let dx = other.x - card.x;
     let dy = other.y - card.y;
-    // The side of the card that the line meets first.
+    // Comparing slopes tells whether the line leaves through a vertical or a horizontal edge.
     if dx.abs() * card.height > dy.abs() * card.width {
         let x = card.width / 2 * dx.signum();
         point(card.x + x, card.y + dy * x / dx)
@@ -304,7 +310,8 @@ fn edge(card: Area, other: Area) -> Point {
     }
 }
 
-/// The `nth` line out of one card, along the lane beyond all cards, and into the other.
+/// Returns the corners of a detour: out of one card, along the lane beyond all cards, and into the
+/// other.
 fn around(
     arrangement: &Arrangement,
     a: Area,
@@ -358,8 +365,8 @@ fn around(
     ]
 }
 
-/// A line out of the side of one card, along a track at this distance from the column, and into the
-/// side of the other. Lines leave a card in an order in which they do not cross.
+/// Returns the corners of a line out of the side of one card, along a track at `distance` from the
+/// column, and into the side of the other.
 fn beside_column(a: Area, b: Area, track: Track, away: i32) -> Vec<Point> {
     let edge = |card: Area| card.x + track.side * card.width / 2;
     let x = match track.side {
@@ -367,6 +374,7 @@ fn beside_column(a: Area, b: Area, track: Track, away: i32) -> Vec<Point> {
         _ => edge(a).min(edge(b)) - away,
     };
 
+    // Outer tracks attach nearer to the middle of a card, so that the lines do not cross.
     let port = |card: Area| card.height / 4 / (track.nth + 1);
     let y1 = a.y + port(a);
     let y2 = b.y - port(b);
@@ -378,8 +386,8 @@ fn beside_column(a: Area, b: Area, track: Track, away: i32) -> Vec<Point> {
     ]
 }
 
-/// The points of a line at which a message covers no card. Also returns whether these form one
-/// sufficiently long piece and the line passes behind no actor.
+/// Returns the longest run of sample points at which a message covers no card. Also returns whether
+/// it is the only such run and long enough, and the line passes behind no other actor.
 fn seen(
     arrangement: &Arrangement,
     from: Actor,
@@ -393,8 +401,8 @@ fn seen(
         .reduce(Area::union)
         .expect("a line has two ends");
 
-    // Most cards are nowhere near the line. One more than needed, because the middle of an area is
-    // rounded.
+    // Broad phase: most cards are nowhere near the line. The margin is one more than needed,
+    // because the centre of a rectangle is rounded.
     let near = arrangement
         .at
         .iter()
@@ -435,13 +443,13 @@ fn seen(
     (longest, is_clear)
 }
 
-/// Whether something of this size around a point would cover a card, or get too close.
+/// Whether a box of this size centred on `point` comes within `margin` of a card.
 #[inline]
 fn covers(card: Area, point: Point, size: Size, air: i32) -> bool {
     Area::around(point, size).meets(card, air)
 }
 
-/// Points along a line, evenly spaced on each of its segments.
+/// Samples a line at evenly spaced points on each of its segments.
 fn points(corners: &[Point]) -> Vec<Point> {
     let mut points = Vec::with_capacity(corners.len() * (POINTS as usize + 1));
     for ends in corners.windows(2) {
@@ -454,7 +462,7 @@ fn points(corners: &[Point]) -> Vec<Point> {
     points
 }
 
-/// The line as SVG path data, with rounded corners.
+/// Formats a line as SVG path data, with rounded corners.
 pub fn path(corners: &[Point]) -> String {
     let Point { x, y } = corners[0];
     let mut path = format!("M{x} {y}");
@@ -474,9 +482,10 @@ pub fn path(corners: &[Point]) -> String {
     path
 }
 
-/// The point on the way from `from` to `to` where the rounded corner at `from` begins.
+/// Returns the point on the segment from `from` to `to` where the rounded corner at `from` begins.
 fn towards(from: Point, to: Point) -> Point {
-    // Only lines of vertical and horizontal segments have corners.
+    // Lines with corners have only horizontal and vertical segments. A corner takes at most half of
+    // a segment, which leaves the rest for the next one.
     let step = |distance: i32| distance.signum() * CORNER.min(distance.abs() / 2);
     point(from.x + step(to.x - from.x), from.y + step(to.y - from.y))
 }

@@ -1,5 +1,6 @@
-//! Turns the messages of a run into their courses through an animated picture: where each is at
-//! what time. Halfway, it stands still until it arrives.
+//! Turns the messages of a run into trajectories for an animated picture: the position of each over
+//! time. A message travels to a resting position about halfway, waits there, and moves on in time
+//! to arrive.
 
 use crate::draw::area::{Area, Point, Size, point};
 use crate::draw::arrangement::Arrangement;
@@ -15,10 +16,10 @@ use crate::simulation::world::Envelope;
 use std::cmp::Reverse;
 use std::ops::Range;
 
-/// The number of stops on each half of a line with corners.
+/// The number of straight steps that approximate each half of a line with corners.
 const BENT_STEPS: u32 = 8;
 
-/// A message on its way, or one that has just been lost.
+/// The movement of a message in flight, or the position of one that has just been lost.
 #[derive(Debug)]
 pub struct Course {
     pub from: Actor,
@@ -27,34 +28,34 @@ pub struct Course {
     pub is_lost: bool,
     /// When it is visible, in milliseconds.
     pub time: Range<u32>,
-    /// The times at which it passes the corners of its way.
+    /// Its positions over time. It moves linearly between them.
     pub stops: Vec<Stop>,
     /// The size of its pill.
     pub size: Size,
-    /// Its line, if the picture only shows it for this message.
+    /// Its line, if the picture shows that only for this message.
     pub line: Option<Line>,
 }
 
-/// A time in milliseconds, and where a message is at that time.
+/// A time in milliseconds, and the position of a message at that time.
 pub type Stop = (u32, Point);
 
 impl Course {
-    /// The area that the message covers at this time.
+    /// Returns the rectangle that the message covers at `time_ms`.
     pub fn at(&self, time: u32) -> Area {
         Area::around(place_at(&self.stops, time), self.size)
     }
 }
 
-/// The messages of a run.
+/// The trajectories of all messages of a run.
 #[derive(Debug)]
 pub struct Flights {
-    /// Their courses, in the order of sending.
+    /// The trajectories, in the order of sending.
     pub courses: Vec<Course>,
-    /// Their scale, in hundredths.
+    /// The scale at which the messages are drawn.
     pub scale: i32,
 }
 
-/// The courses of all messages. Lost ones stay visible for `lost_ms`.
+/// Computes the trajectories of all messages. Lost ones stay visible for `lost_ms`.
 pub fn flights(scene: &Scene, play: &Play, space: &Space<'_>, lost_ms: u32) -> Flights {
     let mut trips = Vec::new();
     for trip in self::trips(scene, play) {
@@ -121,8 +122,8 @@ pub fn flights(scene: &Scene, play: &Play, space: &Space<'_>, lost_ms: u32) -> F
     Flights { courses, scale }
 }
 
-/// The last of these moments at which the largest number of messages are in flight and readable.
-/// All are in milliseconds.
+/// Returns the last of `moments` at which the most messages are in flight and readable. All times
+/// are in milliseconds.
 pub fn busiest(
     courses: &[Course],
     arrangement: &Arrangement,
@@ -132,7 +133,7 @@ pub fn busiest(
     moments.unwrap_or(0)
 }
 
-/// How good a moment is: the more messages can be read the better, and the fewer are covered.
+/// Ranks a moment: more readable messages win, then fewer covered ones, then the later time.
 fn readable(
     courses: &[Course],
     arrangement: &Arrangement,
@@ -158,13 +159,14 @@ fn readable(
     (pills.len() - covered, Reverse(covered), at)
 }
 
-/// When a message rests that is under way during `time`.
+/// Returns the interval in which a message rests, given that in which it is in flight.
 fn rests(time: &Range<u32>) -> Range<u32> {
     let half = TRAVEL_MS.min(time.end - time.start) / 2;
     time.start + half..time.end - half
 }
 
-/// The stops of a message on its way to its resting place and from there to its receiver.
+/// Returns the waypoints of a message from its sender to its resting position, and from there to
+/// its receiver.
 fn stops(line: &Line, place: &Place, time: &Range<u32>) -> Vec<Stop> {
     let rests = rests(time);
     let comes = rests.start - time.start;
@@ -192,8 +194,8 @@ fn stops(line: &Line, place: &Place, time: &Range<u32>) -> Vec<Stop> {
     stops
 }
 
-/// Where a message is after this share of the way from one of its ends to its resting place, which
-/// may be beside its line.
+/// Returns the position of a message that has covered `progress` (0 to 1) of the way from the
+/// fraction `end` of its line to its resting position, which may be beside the line.
 fn between(line: &Line, place: &Place, end: f64, share: f64) -> Point {
     let middle = along(line, place.part);
     let right = f64::from(place.area.x - middle.x) * share;
@@ -202,7 +204,7 @@ fn between(line: &Line, place: &Place, end: f64, share: f64) -> Point {
     point(x + right.round() as i32, y + down.round() as i32)
 }
 
-/// The position at time `at` of a message with these stops.
+/// Interpolates the position of a message at `time_ms`.
 fn place_at(stops: &[Stop], at: u32) -> Point {
     let after = stops.partition_point(|(time, _)| *time <= at);
     let (since, from) = stops[after.max(1) - 1];
@@ -216,7 +218,7 @@ fn place_at(stops: &[Stop], at: u32) -> Point {
     point(between(from.x, to.x), between(from.y, to.y))
 }
 
-/// A message of a run.
+/// A message of a run, before it is placed.
 struct Trip {
     from: Actor,
     to: Actor,
@@ -227,6 +229,8 @@ struct Trip {
     is_lost: bool,
 }
 
+/// Returns the trip of a message, or `None` if it was never sent or the picture lacks one of its
+/// ends.
 fn trip(scene: &Scene, play: &Play, ends: &Ends, envelope: &Envelope) -> Option<Trip> {
     let (left, _) = play.story.run.flights.get(&envelope.id)?;
     let end = ends.get(&envelope.id).copied();
@@ -240,7 +244,7 @@ fn trip(scene: &Scene, play: &Play, ends: &Ends, envelope: &Envelope) -> Option<
     })
 }
 
-/// All messages of a run that the picture shows.
+/// Replays the story and collects all messages that the picture shows.
 fn trips(scene: &Scene, play: &Play) -> Vec<Trip> {
     let ends = history::ends(play);
     let trip = |envelope: &Envelope| trip(scene, play, &ends, envelope);

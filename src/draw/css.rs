@@ -1,20 +1,21 @@
-//! Splits a style into its rules, declarations and function calls.
+//! Splits CSS into rules, declarations and function calls.
 
 use cssparser::{ParseError, Parser, Token};
 
-/// A rule as it is written.
+/// A CSS rule, as slices of the source.
 #[derive(Clone, Copy, Debug)]
 pub struct Rule<'a> {
-    /// All of it, with the white space and comments before it.
+    /// The whole rule, with the whitespace and comments before it.
     pub text: &'a str,
-    /// What stands before its block: selectors, or `@media …`.
+    /// The part before its block: selectors, or `@media …`.
     pub prelude: &'a str,
-    /// What stands between its braces. `None` for a rule without a block, and for what remains at
-    /// the end of a style.
+    /// The text between its braces. `None` for a rule without a block, and for the text after the
+    /// last rule.
     pub block: Option<&'a str>,
 }
 
-/// The rules of a style or of a group such as `@media`. Their texts together are the whole text.
+/// Parses a style sheet, or the block of a rule such as `@media`. Concatenating the `text` of the
+/// results gives the input.
 pub fn rules(style: &str) -> Vec<Rule<'_>> {
     let mut parser = Parser::new(style);
     let mut rules = Vec::new();
@@ -51,7 +52,7 @@ pub fn rules(style: &str) -> Vec<Rule<'_>> {
     }
 }
 
-/// The names and values of the declarations in a block.
+/// Parses the declarations in a block into names and values. Nested rules are skipped.
 pub fn declarations(block: &str) -> Vec<(&str, &str)> {
     let declarations = split(block, &Token::Semicolon)
         .into_iter()
@@ -62,7 +63,7 @@ pub fn declarations(block: &str) -> Vec<(&str, &str)> {
         .collect()
 }
 
-/// The parts of a text between separators that are not in brackets, strings or comments.
+/// Splits CSS at each `separator` that is not inside brackets, strings or comments.
 pub fn split<'a>(text: &'a str, separator: &Token<'_>) -> Vec<&'a str> {
     let mut parser = Parser::new(text);
     let mut parts = Vec::new();
@@ -88,7 +89,8 @@ pub fn split<'a>(text: &'a str, separator: &Token<'_>) -> Vec<&'a str> {
     }
 }
 
-/// A value in which `change` has replaced each call of `function`, given its arguments.
+/// Replaces each call of `function` in a value, innermost first, with the result of `replacement`
+/// for its arguments.
 pub fn replaced(value: &str, function: &str, change: fn(&[String]) -> String) -> String {
     if !value.to_ascii_lowercase().contains(function) {
         return value.to_string();
@@ -123,7 +125,7 @@ pub fn replaced(value: &str, function: &str, change: fn(&[String]) -> String) ->
     }
 }
 
-/// Whether a token begins something that ends with a bracket.
+/// Whether a token opens a bracket or a function call.
 fn opens(token: &Token<'_>) -> bool {
     use Token::{CurlyBracketBlock, Function, ParenthesisBlock, SquareBracketBlock};
     matches!(
@@ -132,7 +134,7 @@ fn opens(token: &Token<'_>) -> bool {
     )
 }
 
-/// What is inside the brackets that have just been opened.
+/// Consumes the block that has just been opened, and returns the text inside it.
 fn inside<'a>(parser: &mut Parser<'a>) -> &'a str {
     let inner = parser.parse_nested_block(|inner| {
         let start = inner.position();

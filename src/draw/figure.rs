@@ -51,7 +51,7 @@ pub fn body(scene: &Scene, actor: Actor, look: Look, card: &Card, letters: Lette
 
     let mut group = Group::new().set("class", classes.join(" "));
 
-    // Only a page that plays shows rings later.
+    // A scene that plays needs the ring even while it is hidden, because the player may show it.
     if scene.play.is_some() || scene.isolated.contains(&actor) {
         group = group.add(rectangle("ring", card, RING, letters));
     }
@@ -64,14 +64,15 @@ pub fn body(scene: &Scene, actor: Actor, look: Look, card: &Card, letters: Lette
     group.add(badge(scene, actor, look, card))
 }
 
-/// The name of a register.
+/// Draws the name of the register at `index` on the card.
 pub fn label(register: &ShownRegister, nth: usize, card: &Card) -> Text {
     let label = Text::new(register.name.as_str()).set("class", format!("label n{nth}"));
     let place = card.slots[nth].name;
+    // `dy=".35em"` centres text vertically on its position, here and elsewhere.
     label.set("dy", ".35em").set("transform", place.translate())
 }
 
-/// Labels the figure for tests, scripts and screen readers.
+/// Adds the attributes by which tests, scripts and screen readers identify the actor.
 pub fn name(figure: Group, scene: &Scene, actor: Actor) -> Group {
     let is_alive = !scene.dead.contains(&actor);
     figure
@@ -82,7 +83,7 @@ pub fn name(figure: Group, scene: &Scene, actor: Actor) -> Group {
         .set("aria-label", describe::label(scene, actor))
 }
 
-/// The area of an actor without its speech bubble, enlarged by `more` on each side.
+/// Returns the rectangle of an actor without its speech bubble, grown by `outset` on each side.
 pub fn outline(card: &Card, more: i32) -> Area {
     Area {
         x: card.aside,
@@ -92,12 +93,12 @@ pub fn outline(card: &Card, more: i32) -> Area {
     }
 }
 
-/// The scale of the badge of a card, in hundredths.
+/// Returns the scale of the badge of a card, in percent.
 pub fn scale(card: &Card) -> i32 {
     card.radius * 100 / RADIUS
 }
 
-/// The corner radius of the outline of an actor, which is a circle around a badge without a card.
+/// Returns the corner radius of an actor's outline. Around a bare badge, the outline is a circle.
 pub fn corner(card: &Card, area: Area, letters: Letters) -> i32 {
     if card.slots.is_empty() {
         area.height / 2
@@ -106,7 +107,7 @@ pub fn corner(card: &Card, area: Area, letters: Letters) -> i32 {
     }
 }
 
-/// The outline of an actor, enlarged by `more` on each side.
+/// Draws the outline of an actor, grown by `outset` on each side.
 pub fn rectangle(class: &str, card: &Card, more: i32, letters: Letters) -> Rectangle {
     let area = outline(card, more);
     Rectangle::new()
@@ -118,7 +119,7 @@ pub fn rectangle(class: &str, card: &Card, more: i32, letters: Letters) -> Recta
         .set("rx", corner(card, area, letters))
 }
 
-/// The shape of the role with its initial and the actor's number.
+/// Draws the shape of the role with its initial and the actor's number.
 fn badge(scene: &Scene, actor: Actor, look: Look, card: &Card) -> Group {
     let (role, number_of) = &scene.cast.roles[actor.role];
     let called = scene.cast.called.get(role);
@@ -132,7 +133,7 @@ fn badge(scene: &Scene, actor: Actor, look: Look, card: &Card) -> Group {
     let initial = name.cloned().unwrap_or(initial);
 
     let shift = look::initial_shift(look, RADIUS);
-    // A long name is smaller, so that it fits.
+    // A long name is scaled down to 85 % of the badge's diameter. `stage.css` sets it at 25px.
     let size = 100 * (RADIUS * 17 / 10) / measure::bold(&initial, 25).max(1);
     let mut text = Text::new(initial)
         .set("class", "initial")
@@ -156,7 +157,7 @@ fn badge(scene: &Scene, actor: Actor, look: Look, card: &Card) -> Group {
         .add(text)
 }
 
-/// The value of a register.
+/// Draws the value of the register at `index` on the card.
 pub fn value(register: &ShownRegister, nth: usize, card: &Card) -> Group {
     let group = Group::new();
 
@@ -183,7 +184,7 @@ pub fn value(register: &ShownRegister, nth: usize, card: &Card) -> Group {
         .set("data-value", register.raw.as_str())
 }
 
-/// Turns hundredths of the font size into a length for SVG.
+/// Formats a length in percent of the font size as `em`.
 fn em(hundredths: i32) -> String {
     format!("{}em", number(f64::from(hundredths) / 100.0))
 }
@@ -192,16 +193,17 @@ fn int(number: usize) -> i32 {
     i32::try_from(number).expect("a scene limits what it shows")
 }
 
-/// Draws the last values of a list, one per cell, and empty cells for values to come. If some are
-/// hidden, a sign in front of the others says how many.
+/// Draws the last entries of a list, one per cell, and empty cells for entries to come. If some are
+/// hidden, an overflow marker in front says how many. `cell_width` is in percent of the font size.
 fn cells(mut group: Group, items: &[String], width: i32, count: usize) -> Group {
     let is_cut = items.len() > count;
 
-    // If there is only one cell, the sign stands beside it.
+    // If there is only one cell, the marker stands beside it.
     let for_sign = usize::from(is_cut && count > 1);
     let hidden = (items.len() + for_sign).saturating_sub(count);
 
     for nth in 0..count {
+        // Values are right-aligned, so the cells extend to the left of the origin.
         let left = (int(nth) - int(count)) * width;
         let mut cell = Rectangle::new()
             .set("x", em(left + 4))
@@ -210,7 +212,7 @@ fn cells(mut group: Group, items: &[String], width: i32, count: usize) -> Group 
             .set("height", em(136))
             .set("rx", em(18));
 
-        // The sign takes the place of the first cell, which is there, but cannot be seen.
+        // The marker takes the place of the first cell, which stays in the markup but is hidden.
         let item = if nth < for_sign {
             cell = cell.set("visibility", "hidden");
             None
@@ -237,7 +239,7 @@ fn cells(mut group: Group, items: &[String], width: i32, count: usize) -> Group 
     } else {
         String::new()
     };
-    // Its font has three quarters of the size of that of values.
+    // The marker is set at 0.75em, so its own `em` is smaller by that factor.
     let sign = Text::new(sign)
         .set("class", "more")
         .set("x", em(x * 4 / 3))
@@ -249,6 +251,7 @@ fn cells(mut group: Group, items: &[String], width: i32, count: usize) -> Group 
 /// asks for a majority, a line under the dots shows that there is one.
 fn dots(mut group: Group, members: &[bool], asks_majority: bool) -> Group {
     let of = members.len();
+    // Each dot is centred in a slot of 0.95em, to the left of the origin.
     let x = |nth: usize| (int(nth) - int(of)) * 95 + 48;
 
     for (nth, is_in) in members.iter().enumerate() {
@@ -289,7 +292,7 @@ fn bubble(says: &str, card: &Card, letters: Letters) -> Group {
         tail = tail.set("transform", format!("{} rotate(-90)", to.translate()));
     }
 
-    // The font of this text is smaller than that of values.
+    // The text is set at 0.8em, so 0.91 of its own `em` is the middle of the 1.45em panel.
     let text = Text::new(says).set("y", em(91)).set("dy", ".35em");
     Group::new()
         .set("class", "bubble")
@@ -299,8 +302,8 @@ fn bubble(says: &str, card: &Card, letters: Letters) -> Group {
         .add(text)
 }
 
-/// The middle of the top edge of a speech bubble. If the bubble is beside its actor, its tail is
-/// turned to the right, and then moved as far as the second result says.
+/// Returns the middle of the top edge of a speech bubble. If the bubble is beside its actor, also
+/// returns the translation of its tail, which is then rotated to be horizontal.
 pub fn bubble_at(says: &str, card: &Card, letters: Letters) -> (Point, Option<Point>) {
     if card.aside == 0 {
         return (point(0, -card.height / 2), None);
@@ -310,6 +313,7 @@ pub fn bubble_at(says: &str, card: &Card, letters: Letters) -> (Point, Option<Po
     let from_actor = card.radius + letters.part(card::TO_BUBBLE) + half;
     let x = card.aside - card.aside.signum() * from_actor;
 
+    // The tail is drawn from 1.45em to 1.75em; this moves it to the edge that faces the actor.
     let is_left = x < card.aside;
     let tail = if is_left {
         half - letters.part(145)

@@ -1,10 +1,10 @@
-//! Draws a run as the picture of a slide: a line for each actor, along which time runs, with the
-//! values that change at each event, and an arrow for each message. Time runs to the right, and
-//! downwards in an upright window.
+//! Draws a run as a sequence diagram in the picture of a slide: a lifeline for each actor, with the
+//! values that change at each event, and an arrow for each message. Time runs to the right, or
+//! downwards in a portrait window.
 //!
-//! Each moment has its own place, however long it takes until the next one. Several values of an
-//! event stand on lines of their own. If there is too little room for all events, the earliest are
-//! left out, because smaller letters would help nobody.
+//! The time axis is ordinal: each moment gets a slot, however long it takes until the next. Several
+//! values of one event are stacked. If not all events fit, the earliest are dropped, because
+//! smaller text would be illegible.
 //!
 //! `web/player/draw/history.js` draws the same for the run that a reader plays.
 
@@ -20,17 +20,17 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use svg::node::element::{Circle, Group, Path, Text};
 
-/// The number of steps for which there always is room, so that nothing moves while the first events
-/// come.
+/// The minimum number of steps that the time axis is scaled for, so that nothing moves during the
+/// first events.
 const STEPS_MIN: i32 = 6;
-/// By how many hundredths of a step events are late. If all distances were the same, arrows
-/// that pass a line would often seem to end at an event there.
+/// The offsets of successive events, in percent of a step. With even spacing, an arrow that passes
+/// a lifeline would often seem to end at an event there.
 const LATE: [i32; 4] = [0, 20, 5, 25];
-/// Where the text of a message may stand on its arrow, in hundredths of the way.
+/// The positions to try for the label of a message, in percent of its arrow, best first.
 const PARTS: [i32; 7] = [35, 45, 27, 55, 65, 20, 75];
-/// What stands between two values in a mark.
+/// The separator between the values in a mark.
 const BETWEEN: &str = " · ";
-/// The font size divided by the distance that the texts of messages keep from others.
+/// The labels of messages keep the font size divided by this from other texts.
 const AIR: i32 = 5;
 /// The radius of an event.
 const DOT: i32 = 7;
@@ -40,21 +40,23 @@ const HEAD: (f64, f64) = (18.0, 7.0);
 const ARM: i32 = 9;
 /// The margin at the edges.
 const RIM: i32 = 9;
-/// The largest font size, and the largest distance between two lines.
+/// The largest font size.
 const LETTERS_MAX: i32 = 30;
-/// The highest price of letters that are still easy to read (see [`Room::letters`]).
+/// The highest cost of a font that is still easy to read (see [`Viewport::fonts`]).
 const LEGIBLE: i32 = 100;
+/// The largest distance between two lifelines.
 const PITCH_MAX: i32 = 180;
 
-/// A part of the picture, with the time during which it is seen, in milliseconds.
+/// A part of the diagram, and the interval in which it is visible, in milliseconds.
 pub struct Part {
     pub time: Range<u32>,
     pub shape: Group,
 }
 
-/// Places the actors of a scene at the beginnings of their lines.
+/// Places the actors of a scene at the starts of their lifelines, with the cheapest font and height
+/// at which everything fits, or else the most expensive.
 pub fn arrange(scene: &Scene, history: &History, room: Room) -> Arrangement {
-    // Larger letters than these look as if the picture were about them.
+    // Larger text would dominate the diagram.
     let letters = room
         .letters
         .iter()
@@ -83,7 +85,7 @@ pub fn arrange(scene: &Scene, history: &History, room: Room) -> Arrangement {
     last.expect("a room has letters")
 }
 
-/// The same with these letters, and whether everything has room.
+/// Places the actors with this font. Also returns whether everything fits.
 fn place(scene: &Scene, history: &History, letters: Letters, room: Room) -> (bool, Arrangement) {
     let Room {
         width,
@@ -94,7 +96,7 @@ fn place(scene: &Scene, history: &History, letters: Letters, room: Room) -> (boo
     let size = Size { width, height };
     let (along, across) = turned(is_tall, width, height);
 
-    // The outermost lines keep away from the edges, so that their values have room.
+    // The outermost lifelines keep away from the edges, so that their values have room.
     let value = letters.value;
     let radius = letters.part(130);
 
@@ -152,7 +154,7 @@ fn place(scene: &Scene, history: &History, letters: Letters, room: Room) -> (boo
     (fits, arrangement)
 }
 
-/// Coordinates along and across the lines as those of the picture, or the reverse.
+/// Converts coordinates along and across the lifelines to x and y, or back.
 fn turned(is_down: bool, along: i32, across: i32) -> (i32, i32) {
     if is_down {
         (across, along)
@@ -161,12 +163,12 @@ fn turned(is_down: bool, along: i32, across: i32) -> (i32, i32) {
     }
 }
 
-/// The width of a text. It is an estimate, because fonts differ.
+/// Estimates the width of a text, at 0.6em per character.
 fn wide(words: &str, letter: i32) -> i32 {
     i32::try_from(words.chars().count()).unwrap_or(i32::MAX / 1000) * letter * 3 / 5
 }
 
-/// The values at an event, one below the other.
+/// The values at an event, stacked, with their size.
 struct Values<'a> {
     lines: Vec<&'a str>,
     width: i32,
@@ -185,29 +187,29 @@ impl Values<'_> {
         }
     }
 
-    /// The length along the line of the actor.
+    /// Returns the extent along the lifeline.
     fn along(&self, is_down: bool) -> i32 {
         if is_down { self.height } else { self.width }
     }
 }
 
-/// The distance between two values of an event.
+/// Returns the distance between two stacked values.
 fn line(letter: i32) -> i32 {
     letter * 6 / 5
 }
 
-/// How time becomes a distance.
+/// The mapping from moments to coordinates along the lifelines.
 #[derive(Clone, Copy)]
 struct Grid {
     is_down: bool,
-    /// The middle of the actors, the beginning of their time, and its end.
+    /// The coordinates of the actors' centres, of the start of time, and of its end.
     from: i32,
     start: i32,
     end: i32,
     letter: i32,
-    /// The least distance between two moments.
+    /// The minimum distance between two moments.
     step: i32,
-    /// The room that the story needs.
+    /// The length that the story needs.
     told: i32,
 }
 
@@ -223,6 +225,7 @@ impl Grid {
         let first = arrangement.at.values().next().expect("a cast has an actor");
         let (from, _) = turned(is_down, first.x, first.y);
 
+        // Marks without a time hold the initial values, which need room before the first event.
         let begins = history
             .marks
             .iter()
@@ -244,7 +247,7 @@ impl Grid {
         }
     }
 
-    /// The place of each moment. If there are too many, the first ones have none.
+    /// Returns the coordinate of each moment. If not all fit, the earliest are left out.
     fn places(self, history: &History) -> BTreeMap<u32, i32> {
         let Grid {
             start, end, step, ..
@@ -255,7 +258,8 @@ impl Grid {
         };
 
         let room = end - start;
-        // Only if all moments have a place, the values at the beginning are there as well.
+        // `begins[i]` is where the axis starts if moment `i` is the first one shown. Only if that
+        // is moment 0 are the initial values shown too, which takes another step.
         let mut begins: Vec<i32> = distances.iter().map(|at| at - step).collect();
         begins[0] = -step;
         let first = begins
@@ -281,8 +285,8 @@ impl Grid {
     }
 }
 
-/// How far each moment is from the first one if they are as close together as the texts on each
-/// line allow. Between two events of an actor, there may be some of others.
+/// Returns the offset of each moment when they are packed as tightly as the labels on each lifeline
+/// allow. Events of other actors may lie between two events of one actor.
 fn distances(history: &History, letter: i32, step: i32, is_down: bool) -> Vec<i32> {
     let mut latest: BTreeMap<Actor, (i32, i32)> = BTreeMap::new();
     let mut place = -step;
@@ -298,7 +302,7 @@ fn distances(history: &History, letter: i32, step: i32, is_down: bool) -> Vec<i3
             .collect();
 
         if at.is_some() {
-            // The event before may be late.
+            // The previous event may be shifted by up to a quarter of a step (`JITTER_PERCENT`).
             let needs = here.iter().filter_map(|(actor, length)| {
                 let (before, other) = latest.get(actor)?;
                 Some(before + (length + other + letter) / 2 + step / 4)
@@ -315,17 +319,17 @@ fn distances(history: &History, letter: i32, step: i32, is_down: bool) -> Vec<i3
     places
 }
 
-/// The lines of a history, and what has been drawn on them.
+/// Draws the parts of a diagram, and tracks the space that its labels take.
 struct Lines<'a> {
     arrangement: &'a Arrangement,
     history: &'a History,
     grid: Grid,
     places: BTreeMap<u32, i32>,
-    /// The places that texts cover.
+    /// The rectangles that labels cover so far.
     taken: Vec<Area>,
 }
 
-/// Draws the history of a scene as far as it is shown.
+/// Draws the diagram as it is at `history.now`.
 pub fn draw(scene: &Scene, history: &History, looks: &Looks, arrangement: &Arrangement) -> Group {
     let grid = Grid::of(arrangement, history);
     let Grid {
@@ -338,7 +342,7 @@ pub fn draw(scene: &Scene, history: &History, looks: &Looks, arrangement: &Arran
         ..
     } = grid;
 
-    // The script draws on the same grid.
+    // The player reads these attributes to draw on the same axis.
     let numbers = [from, start, end, letter, step, told].map(|number| number.to_string());
     let lines: Vec<String> = scene
         .cast
@@ -361,7 +365,7 @@ pub fn draw(scene: &Scene, history: &History, looks: &Looks, arrangement: &Arran
     seen.fold(group, |group, part| group.add(part.shape))
 }
 
-/// Draws all parts of the history of a scene.
+/// Draws all parts of the diagram in painting order, each with the time when it is visible.
 pub fn parts(
     scene: &Scene,
     history: &History,
@@ -384,7 +388,7 @@ pub fn parts(
         parts.extend(lines.line(actor));
     }
 
-    // Marks take their places before the texts of messages, but are drawn on top of the arrows.
+    // Values claim their space before the labels of messages, but are painted over the arrows.
     let marks: Vec<Part> = history
         .marks
         .iter()
@@ -407,7 +411,7 @@ impl Lines<'_> {
         turned(self.grid.is_down, x, y).1
     }
 
-    /// How far from the beginning something is. What happened before the first place is there.
+    /// Returns the coordinate of a moment on the time axis. Dropped moments are at its start.
     fn along(&self, at: Option<u32>) -> i32 {
         at.and_then(|at| self.places.get(&at))
             .copied()
@@ -419,7 +423,7 @@ impl Lines<'_> {
         point(x, y)
     }
 
-    /// Whether something that happened then still has a place.
+    /// Whether a moment has not been dropped. `None` stands for the initial state.
     fn has_room(&self, at: Option<u32>) -> bool {
         match at {
             Some(at) => self.places.contains_key(&at),
@@ -427,7 +431,7 @@ impl Lines<'_> {
         }
     }
 
-    /// Draws the line of an actor, once for each time that it has crashed or come back. It is
+    /// Draws the lifeline of an actor, in one version for each crash or restart so far. It is
     /// dashed while the actor is down, with a cross where it crashes.
     fn line(&self, actor: Actor) -> Vec<Part> {
         let turns: Vec<(u32, bool)> = self
@@ -454,13 +458,13 @@ impl Lines<'_> {
         parts
     }
 
-    /// Draws the line of an actor after it has crashed and come back at these times.
+    /// Draws a lifeline after these transitions: times, and whether the actor is up afterwards.
     fn pieces(&self, actor: Actor, turns: &[(u32, bool)]) -> Group {
         let mut shape = Group::new();
         let mut from = self.grid.from;
         let mut is_up = true;
         for &(at, after) in turns {
-            // Whoever is down from the beginning has no cross.
+            // An actor that is down from the start gets no cross.
             let to = if at == 0 {
                 self.grid.from
             } else {
@@ -481,14 +485,14 @@ impl Lines<'_> {
         Path::new().set("class", class).set("d", way)
     }
 
-    /// Draws an event, and the values that it has changed on the side without arrows.
+    /// Draws an event, and the values that it has changed on the side with fewer arrows.
     fn mark(&mut self, mark: &Mark, class: &str) -> Option<Part> {
         let Mark { actor, at, holds } = mark;
         if !self.has_room(*at) || (at.is_none() && holds.is_empty()) {
             return None;
         }
 
-        // The side on which most of its arrows begin or end, as far as there are any.
+        // The sign says on which side most of its arrows begin or end.
         let mut aside = 0;
 
         for letter in self.history.letters.iter().filter(|_| at.is_some()) {
@@ -542,8 +546,8 @@ impl Lines<'_> {
         })
     }
 
-    /// Draws the arrow of a message: while it is on its way, as far as its text, which is added to
-    /// `words`.
+    /// Draws the arrow of a message, which reaches only as far as its label while the message is in
+    /// flight. The label is added to `labels`, to be painted last.
     fn letter(&mut self, letter: &Letter, class: &str, words: &mut Vec<Part>) -> Vec<Part> {
         let Letter {
             from,
@@ -557,7 +561,7 @@ impl Lines<'_> {
             return Vec::new();
         }
 
-        // Nobody knows when a message on its way will arrive.
+        // The arrival time is unknown, so the arrow aims a little beyond the last moment.
         let along = if arrives.is_some() {
             self.along(*arrives)
         } else {
@@ -600,7 +604,7 @@ impl Lines<'_> {
         all
     }
 
-    /// The first place on the way of a message where its text covers no other.
+    /// Finds the first position on an arrow where its label covers no other, and reserves it.
     fn free(&mut self, words: &str, start: Point, end: Point) -> Point {
         let size = Size {
             width: wide(words, self.grid.letter),
@@ -638,13 +642,13 @@ fn cross(at: Point) -> Path {
     Path::new().set("class", "cross").set("d", way)
 }
 
-/// The head of an arrow that ends at an event.
+/// Draws the head of an arrow, with its tip at the edge of the event's dot.
 fn head(start: Point, end: Point) -> Path {
     let (x, y) = (f64::from(end.x - start.x), f64::from(end.y - start.y));
     let length = (x * x + y * y).sqrt().max(1.0);
     let (x, y) = (x / length, y / length);
 
-    // The script rounds in the same way.
+    // Halves are rounded up, as in the player. `f64::round` rounds them away from zero.
     let round = |place: f64| (place + 0.5).floor() as i32;
     let corner = |back: f64, aside: f64| {
         let across = round(f64::from(end.x) - x * back + -y * aside);

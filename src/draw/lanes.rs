@@ -24,10 +24,10 @@ use std::ops::Range;
 use svg::Node;
 use svg::node::element::{Group, Path, SVG, Text, Use};
 
-/// The total width of the lanes, on screens and on paper …
+/// The total width of the lanes, on screens and on paper.
 const WIDTH: i32 = 420;
 const WIDTH_PAPER: i32 = 560;
-/// … unless that would make a lane narrower than this.
+/// The minimum width of a lane. With many actors, the diagram gets wider.
 const LANE_MIN: i32 = 36;
 /// The height of the row with the names of the lanes.
 const NAMES: i32 = 28;
@@ -41,13 +41,13 @@ const MS: i32 = 20;
 /// The line height of message texts, and the distance of the lowest line from its moment.
 const LINE: i32 = 15;
 const ABOVE: i32 = 9;
-/// The width of a letter.
+/// The estimated width of a character.
 const LETTER: i32 = 7;
 /// The length of an arm of the cross that marks a crash.
 const ARM: i32 = 7;
-/// The colour of lines where the style of the page is blocked.
+/// The colour of lines if the page's CSS is blocked.
 const UNSTYLED: &str = "currentColor";
-/// The maximum height of a piece for paper.
+/// The maximum height of the slice of a diagram on one sheet of paper.
 const PIECE_MAX: i32 = 720;
 
 /// Draws the run of `play`, whose story is `story`: the names of the lanes, then the lanes.
@@ -57,15 +57,16 @@ pub fn draw(play: &Play, looks: &Looks, story: &[Moment]) -> String {
     lanes.names(looks) + &in_html(svg.into(), looks)
 }
 
-/// A piece of a diagram on paper, and the sentences of the story that belong to it.
+/// The slice of a diagram on one sheet of paper, and the sentences that belong to it.
 pub struct Piece {
     /// The names and lanes as SVG.
     pub svg: String,
-    /// The positions of the sentences.
+    /// The indices of the sentences in the story.
     pub told: Range<usize>,
 }
 
-/// Draws the diagram in pieces that fit on sheets of paper; `id` must be unique in the document.
+/// Draws the diagram in slices that fit on sheets of paper. Only the first contains the drawing;
+/// the others refer to it by `id`, which must be unique in the document.
 pub fn on_paper(play: &Play, looks: &Looks, story: &[Moment], id: &str) -> Vec<Piece> {
     let lanes = Lanes::of(play, looks, story, WIDTH_PAPER);
     let mut pieces: Vec<Piece> = Vec::new();
@@ -104,6 +105,7 @@ pub fn on_paper(play: &Play, looks: &Looks, story: &[Moment], id: &str) -> Vec<P
     pieces
 }
 
+/// The layout of a space-time diagram.
 struct Lanes<'a> {
     play: &'a Play,
     run: &'a Timeline,
@@ -111,7 +113,7 @@ struct Lanes<'a> {
     width: i32,
     /// The texts of messages, by the moment at which they are sent.
     labels: BTreeMap<u32, Vec<Label>>,
-    /// The height at which each moment is drawn.
+    /// The y coordinate of each moment.
     y: BTreeMap<u32, i32>,
     end: i32,
 }
@@ -121,7 +123,7 @@ struct Label {
     from: ActorId,
     words: String,
     left: i32,
-    /// The line above the moment, counted from below.
+    /// The text line above the moment, counted from the bottom.
     line: i32,
 }
 
@@ -163,7 +165,7 @@ impl<'a> Lanes<'a> {
         lanes
     }
 
-    /// Every moment at which a message is sent or arrives, or something else happens.
+    /// Returns every moment at which a message is sent or arrives, or something else happens.
     fn moments(&self) -> BTreeSet<u32> {
         let mut moments: BTreeSet<u32> = [0].into();
         moments.extend(self.play.story.events().iter().map(|event| event.at));
@@ -175,8 +177,8 @@ impl<'a> Lanes<'a> {
         moments
     }
 
-    /// Finds places for the texts of messages. A message to several actors is labelled once, on the
-    /// first arrow.
+    /// Places the labels of messages. A message to several actors is labelled once, on the first
+    /// arrow.
     fn say(&mut self) {
         let mut labels: BTreeMap<u32, Vec<Label>> = BTreeMap::new();
         for (envelope, _) in self.flown() {
@@ -200,7 +202,7 @@ impl<'a> Lanes<'a> {
 
             let left = beside.min(self.width - width).max(0);
 
-            // The lowest line on which it meets no other text.
+            // The lowest line on which it overlaps no other label.
             let near = here.iter().filter(|one| {
                 let right = one.left + self::width(&one.words);
                 one.left < left + width + LETTER && left < right + LETTER
@@ -229,7 +231,7 @@ impl<'a> Lanes<'a> {
         self.looks[usize::from(self.play.cluster.role(actor).0)].class
     }
 
-    /// The names of the lanes.
+    /// Draws the names of the lanes, as an SVG of their own.
     fn names(&self, looks: &Looks) -> String {
         let mut svg = SVG::new()
             .set("class", "names")
@@ -248,6 +250,7 @@ impl<'a> Lanes<'a> {
         in_html(svg.into(), looks)
     }
 
+    /// Creates an empty `<svg>` that shows this vertical range of the diagram.
     fn svg(&self, Range { start, end }: Range<i32>) -> SVG {
         let view = format!("0 {start} {} {}", self.width, end - start);
         SVG::new()
@@ -311,7 +314,7 @@ impl<'a> Lanes<'a> {
         let mut cut = String::new();
         let mut crosses = String::new();
 
-        // Since when the actor is as it is, and since when it is isolated.
+        // The y coordinates at which the actor last crashed or restarted, and became isolated.
         let mut from = 0;
         let mut alive = opening.alive;
         let mut since = opening.is_cut_off().then_some(0);
@@ -366,7 +369,7 @@ impl<'a> Lanes<'a> {
     }
 
     /// Draws the arrows of all messages, grouped by the role of the sender. A lost message ends in
-    /// a cross. The arrowheads come from the style.
+    /// a cross. The arrowheads come from CSS.
     fn messages(&self) -> Vec<Group> {
         let mut groups: BTreeMap<(&str, bool), Group> = BTreeMap::new();
         for (envelope, lost_at) in self.flown() {
@@ -395,7 +398,8 @@ impl<'a> Lanes<'a> {
         groups.into_values().collect()
     }
 
-    /// Every message that was sent before the run stops, and when it was lost, if it was by then.
+    /// Returns every message that is sent during the story, with the time at which it was lost, if
+    /// that happens during the story too.
     fn flown(&self) -> Vec<(&'a Envelope, Option<u32>)> {
         let shown = self.play.story.events();
         let sent: BTreeSet<EnvelopeId> = shown

@@ -1,16 +1,19 @@
 //! Turns a cast into an arrangement: the position of every actor. The same rules serve every cast.
 //!
 //! Roles are placed in the order of the cast, in columns on a wide screen and in rows on a phone.
+//! As in flexbox, the *main axis* is the direction in which roles follow each other, and the *cross
+//! axis* that in which the actors of a role do. "Column" below also means a row on a phone.
+//!
 //! Peers, meaning actors that send to their own role, are placed on an ellipse. The gap between two
 //! roles is wider than the widest message that crosses it, so no message ever covers a card.
-//! Messages that would have to cross another role's column go around it.
+//! Messages that would have to cross another role's column take a detour around it.
 //!
 //! Two roles may share a column, which leaves more room for everything else.
 //!
-//! Everything that makes a picture worse has a price: small letters, compact cards, narrow gaps. A
-//! price of 1 is about as bad as letters that are smaller by a hundredth. All prices are known
-//! before anything is placed, so arrangements are tried in order of price until nothing cheaper is
-//! left.
+//! Everything that makes a picture worse has a cost: small text, compact cards, narrow gaps. A cost
+//! of 1 is about as bad as text that is 1 % smaller. All costs except that of detours are known
+//! before anything is placed, so the search is branch and bound: it skips every candidate that
+//! cannot beat the best arrangement so far.
 
 use crate::draw::area::{Area, Point, Size, point};
 use crate::draw::arrangement::{Arrangement, Connection};
@@ -36,25 +39,25 @@ const RIM: i32 = 9;
 const AIR: i32 = 2 * RING + 2;
 /// The maximum number of rows of messages for which a gap between rows of actors has room.
 const ROWS_MAX: i32 = 3;
-/// How far a message travels in a gap, with the price: a long way, enough to see it move, and the
-/// bare minimum.
+/// The distances that a message may travel in a gap, with their costs: a long way, enough to see it
+/// move, and the bare minimum.
 const TRAVELS: [(i32, i32); 3] = [(80, 0), (44, 8), (16, 26)];
 /// The same between rows, which are closer together.
 const TRAVELS_TALL: [(i32, i32); 3] = [(44, 0), (24, 8), (12, 22)];
 
-/// The maximum number of lines in a message, and its price. With 0 lines, a gap may be narrower
-/// than a text, and a message that does not fit there is drawn as a dot.
+/// The options for the maximum number of lines in a message, with their costs. With 0 lines, a gap
+/// may be narrower than a text, and a message that does not fit there is drawn as a dot.
 const LINES: [(usize, i32); 3] = [(1, 0), (2, 8), (0, 60)];
 
-/// The price of peers that stand in a line with their messages beside it, instead of on an ellipse.
+/// The cost of peers that stand in a line with their messages beside it, instead of on an ellipse.
 const RAIL: i32 = 24;
-/// The price of two roles in one column.
+/// The cost of two roles in one column.
 const SHARED: i32 = 8;
 
-/// The number of letter sizes that may fail to fit before we stop trying larger ones.
+/// The number of font sizes in a row that may fail to fit before larger ones are skipped.
 const FAILURES_MAX: usize = 3;
 
-/// The price of messages that go around others.
+/// The cost of having any detours.
 const LANE: i32 = 10;
 
 /// Two roles, in the order of the cast.
@@ -62,7 +65,7 @@ type Pair = (usize, usize);
 /// Pairs of roles.
 type Pairs = BTreeSet<Pair>;
 
-/// Everything about a picture that is chosen, except the forms of cards. A plan has no letters yet.
+/// One point in the search space: every layout decision except the forms of the cards.
 #[derive(Clone, Copy, Debug)]
 struct Choice {
     price: i32,
@@ -72,12 +75,12 @@ struct Choice {
     travel: i32,
     /// Whether peers stand on an ellipse rather than in a line with their messages beside it.
     are_around: bool,
-    /// The position in [`Layout::seatings`].
+    /// An index into [`LayoutSolver::assignments`].
     seating: usize,
 }
 
 impl Choice {
-    /// Everything on which it depends how much space some cards need.
+    /// Returns the fields that determine how much space cards need. The height is not among them.
     fn apart_from_height(&self) -> (i32, usize, i32, bool, usize) {
         let Choice {
             letters,
@@ -91,19 +94,19 @@ impl Choice {
     }
 }
 
-/// How much space cards need, whatever the height of the picture. Most cards are too large for most
-/// pictures, and this is found out once for all heights.
+/// The space that cards need, whatever the height of the picture. Most candidates are too large,
+/// and this rejects them once for all heights.
 struct Needs {
-    /// What messages need in each gap between columns.
+    /// The space that messages need in each gap between columns.
     ways: Vec<i32>,
-    /// The length of the smallest cards along the sequence of roles.
+    /// The main size with the smallest card of each role, which is a lower bound.
     least: i32,
-    /// For each of the [forms](Layout::forms), the space along the sequence of roles and across it.
+    /// The main and cross size for each of the [`LayoutSolver::card_combinations`].
     of_forms: Vec<OnceCell<(i32, i32)>>,
 }
 
 impl Needs {
-    /// Whether the `nth` cards fit into the picture if no message goes around others.
+    /// Whether `cards`, the combination at `index`, fit into the picture without detours.
     fn fit(&self, layout: &Layout<'_>, choice: &Choice, nth: usize, cards: &Cards) -> bool {
         let (along, across) = layout.turned(layout.size(choice));
         // If the smallest cards are too large together, there is no need to measure all others.
@@ -116,10 +119,10 @@ impl Needs {
     }
 }
 
-/// The column of each role. In a room where roles are arranged in rows, these are rows.
+/// An assignment of roles to columns.
 struct Seating {
     columns: Vec<Vec<usize>>,
-    /// The reverse.
+    /// The column of each role.
     column_of: Vec<usize>,
 }
 
@@ -135,13 +138,13 @@ impl Seating {
     }
 }
 
-/// The arrangements that have been made: a deck shows each of its casts many times. The key
-/// contains everything that an arrangement depends on.
+/// The arrangements so far, because a deck shows each of its casts many times. The key contains
+/// everything that an arrangement depends on.
 static KNOWN: Mutex<BTreeMap<String, Arc<OnceLock<Arrangement>>>> = Mutex::new(BTreeMap::new());
-/// The maximum number of arrangements to remember.
+/// The number of arrangements at which the cache is cleared.
 const KNOWN_MAX: usize = 1_000;
 
-/// Arranges a scene with `arranged`, unless that has been done before.
+/// Returns the cached arrangement of a scene, or computes it with `compute`.
 fn remembered(scene: &Scene, room: Room, arranged: fn(&Scene, Room) -> Arrangement) -> Arrangement {
     let Layout {
         contents, names, ..
@@ -172,11 +175,11 @@ fn remembered(scene: &Scene, room: Room, arranged: fn(&Scene, Room) -> Arrangeme
     let arrangement = Arc::clone(known.entry(key).or_default());
     drop(known);
 
-    // If another thread is making it, this one waits.
+    // The lock is released, so only threads that need this same arrangement wait for it.
     arrangement.get_or_init(|| arranged(scene, room)).clone()
 }
 
-/// Arranges a scene for an upright window: in rows, or in columns if that is better.
+/// Arranges a scene for a portrait window: in rows, or in columns if that is cheaper.
 pub fn arrange_on_phone(scene: &Scene) -> Arrangement {
     if let Some(history) = &scene.history {
         return history::arrange(scene, history, TALL);
@@ -184,8 +187,8 @@ pub fn arrange_on_phone(scene: &Scene) -> Arrangement {
     remembered(scene, TALL, in_rows)
 }
 
-/// Arranges a scene for a wide slide: in columns, or in a single row if there is only one role and
-/// no messages are sent, or only between two actors.
+/// Arranges a scene for a landscape viewport: in columns, or in a single row if there is only one
+/// role and it has no connections or at most two actors.
 pub fn arrange(scene: &Scene, room: Room) -> Arrangement {
     if let Some(history) = &scene.history {
         return history::arrange(scene, history, room);
@@ -216,7 +219,8 @@ fn in_columns(scene: &Scene, room: Room) -> Arrangement {
     cheapest(scene, &[row, room])
 }
 
-/// The cheapest arrangement in any of these rooms. If two cost the same, the earlier room wins.
+/// Returns the cheapest arrangement in any of these viewports; ties go to the earlier one. If
+/// nothing fits, the picture overflows the first.
 fn cheapest(scene: &Scene, rooms: &[Room]) -> Arrangement {
     let best = rooms
         .iter()
@@ -224,18 +228,18 @@ fn cheapest(scene: &Scene, rooms: &[Room]) -> Arrangement {
     best.map_or_else(|| Layout::new(scene, rooms[0]).overflow(), |(_, best)| best)
 }
 
-/// An arrangement, and its price.
+/// An arrangement with its cost.
 type Priced = (i32, Arrangement);
 
-/// Finds the cheapest arrangement of a scene that fits into `room`. Returns the `best` one so far
-/// unless that costs more.
+/// Searches for an arrangement that fits into `viewport` and is cheaper than `best`. Returns `best`
+/// if there is none.
 fn place(scene: &Scene, room: Room, mut best: Option<Priced>) -> Option<Priced> {
     let layout = Layout::new(scene, room);
     let (mut forms, mut needs) = (FxHashMap::default(), FxHashMap::default());
 
     for plan in layout.plans() {
-        // From small letters to large ones: if the smallest that would be cheaper do not fit, then
-        // larger ones hardly ever do.
+        // From small fonts to large ones: if the smallest that would be cheaper do not fit, larger
+        // ones hardly ever do.
         let mut failures = 0;
         for &(value, row, small) in room.letters.iter().rev() {
             let price = plan.price + small + layout.hidden(plan.height, value);
@@ -281,39 +285,41 @@ fn place(scene: &Scene, room: Room, mut best: Option<Priced>) -> Option<Priced> 
 /// One card for each role.
 type Cards = Vec<Rc<Card>>;
 
-/// Actors at their places, without the lines between them.
+/// An arrangement whose connections are not routed yet.
 struct Draft<'a> {
     arrangement: Arrangement,
-    /// How the lines run that cannot go straight.
+    /// The routes of the lines that cannot go straight.
     lane: Lane<'a>,
 }
 
+/// Lays out one scene in one viewport.
 struct Layout<'a> {
     scene: &'a Scene,
     room: Room,
     contents: Vec<Contents>,
+    /// The number of actors of each role.
     counts: Vec<i32>,
     /// The pairs of roles that send to each other, each in the order of the cast.
     pairs: Pairs,
-    /// The same, each with the number of its lines.
+    /// The same pairs, each with its number of connections.
     lines: Vec<(Pair, i32)>,
-    /// The pairs between which messages have been seen, even if there are no lines.
+    /// The pairs that exchange messages, even if no connection is drawn.
     talking: Vec<Pair>,
     /// Whether the actors of each role send to each other.
     are_peers: Vec<bool>,
-    /// The ways of sharing columns. In the first one, nobody does.
+    /// The candidate assignments of roles to columns. In the first, no column is shared.
     seatings: Vec<Seating>,
     /// The lines beside the actors of each role of peers, if these do not stand on an ellipse.
     tracks: BTreeMap<usize, Tracks>,
     /// The names of the roles.
     names: Vec<String>,
-    /// What was measured before, because many arrangements have the same parts.
+    /// Cached measurements, because many candidates have the same parts.
     measured: RefCell<Sizes>,
-    /// The ends of the line because of which an arrangement failed last.
+    /// The connection that made the last candidate fail.
     last_covered: Cell<Option<(Actor, Actor)>>,
 }
 
-/// The sizes of parts of a picture.
+/// The measurements of the parts of a picture.
 #[derive(Default)]
 struct Sizes {
     /// The card of a role.
@@ -329,23 +335,23 @@ type CardKey = (usize, Form, i32, i32);
 /// Two roles, the font size and the number of lines.
 type MessageKey = (Pair, i32, usize);
 
-/// The space that the actors of a role take up, along the sequence of roles (`depth`) and across it
-/// (`length`).
+/// The space that the actors of a role take up.
 struct Block {
     card: Rc<Card>,
+    /// The size of the whole block on the main axis.
     depth: i32,
-    /// The length of one actor.
+    /// The size of one actor on the cross axis.
     length: i32,
     shape: Shape,
     /// The distance from one actor to the next, if they stand in a line.
     pitch: i32,
-    /// Where the block begins along the sequence of roles.
+    /// Where the block begins on the main axis.
     start: i32,
-    /// What it takes up across the sequence of roles.
+    /// The interval that it may use on the cross axis.
     across: Span,
 }
 
-/// A part of the space across the sequence of roles.
+/// An interval on the cross axis.
 #[derive(Clone, Copy)]
 struct Span {
     middle: i32,
@@ -359,18 +365,20 @@ struct Frame {
     title: i32,
 }
 
+/// How the actors of a role are positioned.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Shape {
+    /// A line along the cross axis.
     Line,
     /// A line of actors that send to each other beside it.
     Rail,
-    /// On a phone, the same along the sequence of roles. Neighbours send to each other directly.
+    /// On a phone, a line of peers along the main axis. Neighbours send to each other directly.
     Chain,
     Ellipse,
 }
 
 impl Shape {
-    /// Whether the actors stand in a line across the sequence of roles.
+    /// Whether the actors stand in a line along the cross axis.
     fn is_across(self) -> bool {
         matches!(self, Shape::Line | Shape::Rail)
     }
@@ -417,9 +425,9 @@ impl<'a> Layout<'a> {
         layout
     }
 
-    /// The ways of sharing columns: nobody does, or the last role is below the one before it, or
-    /// below the first one, which closes a circle. No message may pass behind an actor of the same
-    /// column.
+    /// Lists the assignments to try: one role per column, or the last role below the one before it,
+    /// or below the first one, which closes a circle. No message may pass behind an actor of the
+    /// same column.
     fn seatings(&self) -> Vec<Seating> {
         let last = self.counts.len() - 1;
         let alone: Vec<Vec<usize>> = (0..=last).map(|role| vec![role]).collect();
@@ -452,7 +460,7 @@ impl<'a> Layout<'a> {
         self.are_peers[role]
     }
 
-    /// All choices except that of letters, cheapest first.
+    /// Returns all combinations of choices, cheapest first. Their font is still a placeholder.
     fn plans(&self) -> Vec<Choice> {
         let has_peers = (0..self.counts.len()).any(|role| self.is_peer(role));
         let around = if has_peers {
@@ -502,15 +510,15 @@ impl<'a> Layout<'a> {
         plans
     }
 
-    /// The price of a picture that is higher than what can be seen at once, even with the smallest
-    /// letters that are legible.
+    /// Returns the cost of a picture that needs scrolling even when it is scaled down to the
+    /// smallest legible text: 1 for every two hidden pixels.
     fn hidden(&self, height: i32, value: i32) -> i32 {
         let letters = Letters { value, row: 0 };
         let least = height * LETTERS_MIN / letters.name();
         self.room.seen.map_or(0, |seen| (least - seen).max(0) / 2)
     }
 
-    /// The combinations of card forms, one form per role, with their prices.
+    /// Returns the cheapest combinations of cards, one card per role, sorted by cost.
     fn forms(&self, letters: Letters) -> Vec<(i32, Cards)> {
         let mut all: Vec<(i32, Vec<Form>)> = vec![(0, Vec::new())];
         for role in 0..self.contents.len() {
@@ -518,12 +526,13 @@ impl<'a> Layout<'a> {
             let mut longer = Vec::new();
             for (price, forms) in &all {
                 for (form, more) in &useful {
-                    // A picture with different forms looks restless.
+                    // Mixed forms look untidy, so each further form costs extra.
                     let is_new = !forms.is_empty() && !forms.contains(form);
                     let price = price + more + if is_new { 4 } else { 0 };
                     longer.push((price, [&forms[..], &[*form]].concat()));
                 }
             }
+            // A beam search, because the number of combinations is exponential in that of roles.
             longer.sort();
             longer.truncate(64);
             all = longer;
@@ -538,9 +547,9 @@ impl<'a> Layout<'a> {
             .collect()
     }
 
-    /// The forms for the cards of a role, with their prices. A form is left out if the actors do
-    /// not all fit across the picture, or if another form is both smaller and cheaper. If no form
-    /// fits, the shortest one is kept, for a picture that overflows.
+    /// Returns the forms worth trying for the cards of a role, with their costs. A form is left out
+    /// if the actors do not all fit on the cross axis, or if another form is both smaller and
+    /// cheaper. If no form fits, the shortest one is kept, for a picture that overflows.
     fn useful_forms(&self, role: usize, letters: Letters) -> Vec<(Form, i32)> {
         let (_, across) = self.turned(self.room.size());
         let count = self.counts[role];
@@ -568,7 +577,7 @@ impl<'a> Layout<'a> {
         useful
     }
 
-    /// The card of each role that takes up the least room along the sequence of roles.
+    /// Returns the card of each role that is smallest on the main axis.
     fn least(&self, forms: &[(i32, Cards)]) -> Cards {
         let mut least = Vec::new();
         for role in 0..self.counts.len() {
@@ -579,7 +588,7 @@ impl<'a> Layout<'a> {
         least
     }
 
-    /// The size of the widest message between two roles.
+    /// Returns the size of the widest message between two roles, or zero if there is none.
     fn message(&self, pair: Pair, choice: &Choice) -> Size {
         let measured = || match self.scene.widest_messages.get(&pair) {
             Some(text) if !text.is_empty() => connection::pill(text, choice.letters, choice.lines),
@@ -594,7 +603,7 @@ impl<'a> Layout<'a> {
         *messages.entry(key).or_insert_with(measured)
     }
 
-    /// The card of a role.
+    /// Returns the card of a role in this form and font.
     fn card(&self, role: usize, form: Form, letters: Letters) -> Rc<Card> {
         let key = (role, form, letters.value, letters.row);
         let cards = &mut self.measured.borrow_mut().cards;
@@ -602,7 +611,7 @@ impl<'a> Layout<'a> {
         Rc::clone(cards.entry(key).or_insert_with(made))
     }
 
-    /// Turns a size into the extent along the sequence of roles and across it.
+    /// Converts a size to its extents on the main and the cross axis.
     #[inline]
     fn turned(&self, Size { width, height }: Size) -> (i32, i32) {
         if self.room.is_tall {
@@ -612,7 +621,7 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// The height of the role names; a single role has none.
+    /// Returns the height reserved for role names. A single role has no name.
     fn name(&self, choice: &Choice) -> i32 {
         if self.counts.len() > 1 {
             choice.letters.value + RING + 3
@@ -621,7 +630,7 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// The width of the name of a role.
+    /// Returns the width of a role's name, which `stage.css` sets at 0.9em.
     fn name_width(&self, role: usize, letters: Letters) -> i32 {
         let names = &mut self.measured.borrow_mut().names;
         *names
@@ -629,13 +638,13 @@ impl<'a> Layout<'a> {
             .or_insert_with(|| measure::bold(&self.names[role], letters.part(90)))
     }
 
-    /// How far the name of a role extends beyond its actors on each side; negative if it is
+    /// Returns how far the name of a role extends beyond its actors on each side; negative if it is
     /// narrower.
     fn overhang(&self, role: usize, card: &Card, choice: &Choice) -> i32 {
         (self.name_width(role, choice.letters) - card.width) / 2 + card.aside.abs()
     }
 
-    /// The space for the box around a cluster, if there is one.
+    /// Returns the padding for the box around a cluster; zero if there is none.
     fn frame(&self, blocks: &[Block], choice: &Choice) -> Frame {
         let Some(cluster) = &self.scene.cluster else {
             return Frame::default();
@@ -663,7 +672,7 @@ impl<'a> Layout<'a> {
             .collect()
     }
 
-    /// The space for the actors of a role.
+    /// Picks the formation of a role and measures it. The block is not positioned yet.
     fn block(&self, role: usize, card: &Rc<Card>, choice: &Choice) -> Block {
         let count = self.counts[role];
         let is_tall = self.room.is_tall;
@@ -716,8 +725,7 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// How far the actors of a role extend across the sequence of roles if they do not stand on an
-    /// ellipse.
+    /// Returns the cross size of all actors of a role, unless they stand on an ellipse.
     fn length(&self, blocks: &[Block], role: usize) -> i32 {
         let Block {
             shape,
@@ -732,8 +740,8 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// The distance between two roles in the same column, and the room that the name of the second
-    /// one needs below it. It is above its actors, unless messages pass there.
+    /// Returns the gap between two roles in the same column, and the space that the name of the
+    /// second needs below it. That name is above its actors, unless messages pass there.
     fn between(
         &self,
         first: usize,
@@ -763,7 +771,7 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// The least space that a column needs across the sequence of roles.
+    /// Returns the minimum cross size of a column.
     fn breadth(&self, column: &[usize], blocks: &[Block], choice: &Choice) -> i32 {
         match *column {
             [first, second] => {
@@ -776,7 +784,7 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// Places the roles of each column one after the other. Returns whether they all fit.
+    /// Gives each block its interval on the cross axis. Returns whether all columns fit.
     fn share(&self, blocks: &mut [Block], free: Span, choice: &Choice) -> bool {
         self.seatings[choice.seating].columns.iter().all(|column| {
             let &[first, second] = column.as_slice() else {
@@ -829,6 +837,7 @@ impl<'a> Layout<'a> {
             let grown = to - block.length;
             let fits = (block.pitch + grown) * (count - 1) + to <= free;
 
+            // A card grows only by less than two fifths of its new size.
             if 5 * grown < 2 * to && fits {
                 block.length = to;
                 block.pitch += grown;
@@ -866,19 +875,19 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// The largest distance between the actors of a role that stand in a line.
+    /// Returns the largest pitch at which the actors of a role fit into `available`.
     fn pitch_max(&self, role: usize, block: &Block, free: i32) -> i32 {
         (free - block.length) / (self.counts[role] - 1)
     }
 
-    /// The columns after which the messages between two roles cross a gap.
+    /// Returns the gaps that the messages between two roles cross. Gap `i` follows column `i`.
     fn columns_of(&self, (one, other): Pair, choice: &Choice) -> Range<usize> {
         let column_of = &self.seatings[choice.seating].column_of;
         let (one, other) = (column_of[one], column_of[other]);
         one.min(other)..one.max(other)
     }
 
-    /// The pairs of connected roles that have other columns between them.
+    /// Returns the pairs of connected roles that have other columns between them.
     fn distant(&self, choice: &Choice) -> Pairs {
         let pairs = self.pairs.iter().copied();
         pairs
@@ -886,15 +895,15 @@ impl<'a> Layout<'a> {
             .collect()
     }
 
-    /// Whether messages cross the gap after column `before` in a straight line.
+    /// Whether messages cross a gap in a straight line.
     fn is_crossed(&self, before: usize, choice: &Choice, around: &Pairs) -> bool {
         self.talking
             .iter()
             .any(|pair| self.columns_of(*pair, choice).contains(&before) && !around.contains(pair))
     }
 
-    /// The gap after each column except the last: wider than any message that crosses it.
-    /// `ways` is what these need.
+    /// Returns the size of the gap after each column except the last, given the space that messages
+    /// need in each.
     fn gaps(&self, blocks: &[Block], choice: &Choice, ways: &[i32]) -> Vec<i32> {
         let frame = self.frame(blocks, choice);
         ways.iter()
@@ -903,8 +912,7 @@ impl<'a> Layout<'a> {
             .collect()
     }
 
-    /// What messages need in each gap if those between the pairs of roles in `around` go around
-    /// others.
+    /// Returns the space that messages need in each gap, if the pairs in `detours` take a detour.
     fn ways(&self, choice: &Choice, around: &Pairs) -> Vec<i32> {
         let columns = self.seatings[choice.seating].columns.len();
         (0..columns - 1)
@@ -912,12 +920,13 @@ impl<'a> Layout<'a> {
             .collect()
     }
 
-    /// What messages need in the gap after column `before`.
+    /// Returns the space that messages need in one gap. A message that crosses several gaps counts
+    /// only in its first and its last.
     fn way(&self, before: usize, choice: &Choice, around: &Pairs) -> i32 {
         let is_tall = self.room.is_tall;
         let crossing = self.talking.iter().filter(|pair| {
             let gaps = self.columns_of(**pair, choice);
-            // In rows, messages that go around other roles are dots.
+            // In rows, messages on a detour are dots.
             let is_dot = is_tall && around.contains(*pair);
             let ends_here = gaps.start == before || gaps.end == before + 1;
             !is_dot && ends_here && gaps.contains(&before)
@@ -930,7 +939,8 @@ impl<'a> Layout<'a> {
             })
     }
 
-    /// The gap after column `before`, in which messages need `way`.
+    /// Returns the size of one gap, with room for its messages, for role names, and for the edge of
+    /// a cluster.
     fn gap(&self, before: usize, blocks: &[Block], choice: &Choice, way: i32, frame: Frame) -> i32 {
         let is_tall = self.room.is_tall;
         let least = if is_tall {
@@ -957,7 +967,7 @@ impl<'a> Layout<'a> {
         gap
     }
 
-    /// How far the names of the roles in a column extend beyond it on each side.
+    /// Returns how far the names of the roles in a column extend beyond it on each side.
     fn name_over(&self, column: usize, blocks: &[Block], choice: &Choice) -> i32 {
         let column = &self.seatings[choice.seating].columns[column];
         column
@@ -971,8 +981,8 @@ impl<'a> Layout<'a> {
             .max(0)
     }
 
-    /// Between rows of actors, the number of rows that messages need in the gap after row `before`
-    /// if one rests on each line.
+    /// Returns how many rows of messages a gap between rows of actors needs if one message rests on
+    /// each connection. Between columns, it is 1.
     fn rows(&self, before: usize, choice: &Choice, around: &Pairs) -> i32 {
         if !self.room.is_tall {
             return 1;
@@ -984,6 +994,7 @@ impl<'a> Layout<'a> {
         let widths: i32 = crossing
             .map(|(pair, count)| count * self.message(*pair, choice).width)
             .sum();
+        // The total width divided by that of the viewport, rounded to the nearest integer.
         ((2 * widths + self.room.width) / (2 * self.room.width)).clamp(1, ROWS_MAX)
     }
 
@@ -1015,11 +1026,13 @@ impl<'a> Layout<'a> {
         given
     }
 
-    /// Places all actors, if they fit. Also returns the price of messages that go around others.
+    /// Places all actors and routes their connections, if everything fits. Also returns the cost of
+    /// the detours.
     fn place(&self, choice: &Choice, cards: &Cards) -> Option<(i32, Arrangement)> {
         let size = self.size(choice);
 
-        // Messages whose straight line would be covered go around, which may cover others.
+        // Obstructed lines take a detour. That moves the actors and may obstruct other lines, so
+        // this repeats until there are no new ones.
         let mut straight = self.distant(choice);
         let mut around = Pairs::new();
         let draft = loop {
@@ -1045,7 +1058,7 @@ impl<'a> Layout<'a> {
         Some((lane, arrangement))
     }
 
-    /// Which of these pairs of roles have a line between them that would pass over another actor.
+    /// Returns those of `pairs` that have an obstructed connection.
     fn covered(&self, pairs: &Pairs, draft: &Draft<'_>, choice: &Choice) -> Pairs {
         let mut covered = Pairs::new();
         for &(one, other) in &self.scene.connections {
@@ -1060,9 +1073,10 @@ impl<'a> Layout<'a> {
         covered
     }
 
-    /// The lines along which messages travel, if none of them is covered.
+    /// Routes all connections, or returns `None` as soon as one is obstructed.
     fn clear_lines(&self, draft: &Draft<'_>, choice: &Choice) -> Option<Vec<Connection>> {
-        // Most arrangements fail because of a single line, and mostly it is the same one.
+        // Most candidates fail because of a single line, usually the same one, so that is tried
+        // first.
         if let Some((one, other)) = self.last_covered.get()
             && !self.line(one, other, draft, choice).is_clear
         {
@@ -1081,7 +1095,7 @@ impl<'a> Layout<'a> {
         Some(lines)
     }
 
-    /// The lines along which messages travel.
+    /// Routes all connections, obstructed or not.
     fn lines(&self, draft: &Draft<'_>, choice: &Choice) -> impl Iterator<Item = Connection> {
         self.scene
             .connections
@@ -1089,13 +1103,12 @@ impl<'a> Layout<'a> {
             .map(|(one, other)| self.line(*one, *other, draft, choice))
     }
 
-    /// The line between two actors.
+    /// Routes the connection between two actors.
     fn line(&self, one: Actor, other: Actor, draft: &Draft<'_>, choice: &Choice) -> Connection {
         let message = self.message((one.role, other.role), choice);
         connection::between(&draft.arrangement, one, other, message, &draft.lane)
     }
 
-    /// The size of the picture.
     fn size(&self, choice: &Choice) -> Size {
         Size {
             width: self.room.width,
@@ -1103,7 +1116,7 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// How much space the cards of these forms need.
+    /// Prepares the space requirements of these combinations, which are then measured on demand.
     fn needs(&self, choice: &Choice, forms: &[(i32, Cards)]) -> Needs {
         let ways = self.ways(choice, &Pairs::new());
         Needs {
@@ -1113,12 +1126,12 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// The space that these cards need along the sequence of roles and across it.
+    /// Returns the main and the cross size that these cards need.
     fn needed(&self, choice: &Choice, cards: &Cards, ways: &[i32]) -> (i32, i32) {
         let blocks = self.blocks(choice, cards);
         let gaps = self.gaps(&blocks, choice, ways);
 
-        // In a picture without any space, this is what is missing.
+        // In a picture of size 0, the spare space is the negative of what is needed.
         let (_, along) = self.lengthwise(0, choice, &blocks, &gaps);
         let across = self.crosswise(0, choice, &blocks, 0).length;
 
@@ -1130,7 +1143,7 @@ impl<'a> Layout<'a> {
         (-along, breadth.unwrap_or(0) - across)
     }
 
-    /// How deep a column is.
+    /// Returns the size of a column on the main axis.
     fn depth(&self, column: &[usize], blocks: &[Block]) -> i32 {
         column
             .iter()
@@ -1139,8 +1152,8 @@ impl<'a> Layout<'a> {
             .unwrap_or(0)
     }
 
-    /// Where the first column begins, and the space that is left along the sequence of roles. It is
-    /// negative if there is too little.
+    /// Returns where the first column begins, and the spare space on the main axis, which is
+    /// negative if the columns do not fit.
     fn lengthwise(
         &self,
         along: i32,
@@ -1167,8 +1180,8 @@ impl<'a> Layout<'a> {
         (RIM + top + end, spare)
     }
 
-    /// The space for columns, which is less than `across` if messages of this thickness go around
-    /// them.
+    /// Returns the interval of the cross axis that is left for columns after margins, names, the
+    /// cluster's box and the lane for detours.
     fn crosswise(&self, across: i32, choice: &Choice, blocks: &[Block], lane: i32) -> Span {
         let Frame { beside, title } = self.frame(blocks, choice);
         let (before, after) = if self.room.is_tall {
@@ -1185,8 +1198,8 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// Does the same as `place`, with the messages between the pairs of roles in `around` going
-    /// around the others.
+    /// Places all actors in a picture of this size, with a lane for the pairs in `detours`. `None`
+    /// if they do not fit.
     fn place_with(
         &self,
         choice: &Choice,
@@ -1265,7 +1278,8 @@ impl<'a> Layout<'a> {
         })
     }
 
-    /// Makes ellipses deeper, up to `most`. Returns how much space that takes.
+    /// Stretches ellipses along the main axis, each up to `size_max`. Returns how much space that
+    /// takes.
     fn spread(&self, blocks: &mut [Block], spare: i32, most: i32) -> i32 {
         let is_alone = blocks.len() == 1;
         let ellipses: Vec<&mut Block> = blocks
@@ -1274,6 +1288,7 @@ impl<'a> Layout<'a> {
             .collect();
 
         let count = i32::try_from(ellipses.len()).expect("a cast has few roles");
+        // Beside other roles, ellipses leave two fifths of the spare space for the gaps.
         let share = if is_alone {
             spare
         } else {
@@ -1289,7 +1304,7 @@ impl<'a> Layout<'a> {
         given
     }
 
-    /// The arrangement with these blocks, still without lines.
+    /// Turns positioned blocks into an arrangement, still without connections.
     fn finished(&self, choice: &Choice, blocks: &[Block], size: Size) -> Arrangement {
         let mut at = BTreeMap::new();
         for (role, block) in blocks.iter().enumerate() {
@@ -1317,13 +1332,13 @@ impl<'a> Layout<'a> {
         arrangement
     }
 
-    /// The positions of a role's actors.
+    /// Returns the centres of a role's actors.
     fn spots(&self, role: usize, block: &Block) -> Vec<Point> {
         let Span { middle, length } = block.across;
         let count = self.counts[role];
         let (depth, _) = self.turned(block.card.size());
 
-        // Positions along the sequence of roles and across it.
+        // Coordinates on the main and the cross axis.
         let spots: Vec<(i32, i32)> = match block.shape {
             Shape::Ellipse => {
                 let first = match (self.room.is_tall, self.counts.len()) {
@@ -1350,7 +1365,7 @@ impl<'a> Layout<'a> {
                 .map(|nth| (block.start + depth / 2 + nth * block.pitch, middle))
                 .collect(),
             _ => {
-                // A rail lies beyond the last role, or else before the first.
+                // The tracks of a rail lie after the actors, except for the first of several roles.
                 let is_before = role == 0 && self.counts.len() > 1;
                 let before = if is_before { block.depth - depth } else { 0 };
                 let main = block.start + before + depth / 2;
@@ -1464,9 +1479,9 @@ impl<'a> Layout<'a> {
         })
     }
 
-    /// Arranges a cast that does not fit: in a picture larger than the room, which is then scaled
-    /// down. No card covers another, and no message covers a card unless avoiding that would make
-    /// the letters tiny.
+    /// Arranges a cast that does not fit, in a picture larger than the viewport, which is then
+    /// scaled down. No card covers another, and no message covers a card unless avoiding that would
+    /// make the text tiny.
     fn overflow(&self) -> Arrangement {
         let &(value, row, _) = self.room.letters.last().expect("there are letters");
         let letters = Letters {
@@ -1497,11 +1512,13 @@ impl<'a> Layout<'a> {
         if connection::are_clear(&first) {
             return first;
         }
+        // Three more sizes nearly double the picture, which halves its text.
         placed.take(3).find(connection::are_clear).unwrap_or(first)
     }
 }
 
-/// The next larger size for a picture that overflows.
+/// Returns the next size to try for a picture that overflows. Never `None`; the `Option` is for
+/// `iter::successors`.
 fn larger(size: &Size) -> Option<Size> {
     Some(Size {
         width: size.width * 5 / 4,
@@ -1518,7 +1535,7 @@ fn cards_meet(arrangement: &Arrangement) -> bool {
         .any(|(nth, card)| cards[..nth].iter().any(|one| one.meets(*card, 2)))
 }
 
-/// Where the first point of an ellipse is.
+/// The position of the first point on an ellipse.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum First {
     Left,
@@ -1542,8 +1559,8 @@ fn ellipse(count: i32, first: First) -> Vec<(i32, i32)> {
     stretched(&x).zip(stretched(&y)).collect()
 }
 
-/// Stretches numbers to fill the range from −1000 to 1000. The last digits of a sine differ between
-/// machines, so we round them away.
+/// Scales numbers to fill the range from −1000 to 1000. The last digits of a sine differ between
+/// machines, and rounding removes them.
 fn stretched(places: &[f64]) -> impl Iterator<Item = i32> {
     let least = places.iter().copied().fold(f64::MAX, f64::min);
     let most = places.iter().copied().fold(f64::MIN, f64::max);

@@ -2,8 +2,8 @@
 //! has its own shape, for readers who cannot tell colours apart. A primary has the colour of
 //! servers because it is one.
 //!
-//! Authors choose among the accent colours of the theme instead of defining their own: a theme
-//! defines each accent for light and for dark mode, with a contrast that is checked.
+//! Authors choose among the accent colours of the theme instead of defining their own, because a
+//! theme defines each accent for light and for dark mode, and its contrast is checked.
 
 use crate::deck::caption::CaptionRoles;
 use crate::deck::settings::RoleSettings;
@@ -14,7 +14,7 @@ use crate::table::keyed::Placed;
 use std::collections::BTreeMap;
 use svg::node::element::{Circle, Element, Group, Path, Polygon, Rectangle};
 
-/// How the actors of a role look.
+/// The colour and the shape of a role's actors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Look {
     /// The class that carries the role's colour in pictures and captions.
@@ -84,7 +84,7 @@ pub const SHAPES: [(&str, Shape); 7] = [
     ("diamond", Shape::Diamond),
 ];
 
-/// What a deck says about the look of a role.
+/// The colour and the shape that `deck.toml` sets for a role.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Wish {
     class: Option<&'static str>,
@@ -95,16 +95,16 @@ struct Wish {
 #[derive(Clone, Debug, Default)]
 pub struct Looks {
     by_role: BTreeMap<String, Look>,
-    /// The colours of single actors of a role, in their order.
+    /// The colours of individual actors, by role and in the order of their numbers.
     of_actors: BTreeMap<String, Vec<&'static str>>,
     /// The colours of the theme in light mode, by name.
     light: BTreeMap<String, String>,
 }
 
 impl Looks {
-    /// Gives each of these roles a look: the one in `settings`, or else the one for its name, or
-    /// else one that is still free. Adds diagnostics about the settings to `diagnostics`. A setting
-    /// for a role that is not in `roles` is reported only if `is_complete`.
+    /// Assigns each role a look: the one in `settings`, or else the default for its name, or else
+    /// an unused one. Adds problems with the settings to `diagnostics`. A setting for a role that
+    /// is not in `roles` is reported only if `is_complete`.
     pub fn of(
         roles: &[String],
         is_complete: bool,
@@ -133,7 +133,7 @@ impl Looks {
         let mut by_role: BTreeMap<String, Look> = BTreeMap::new();
         let wish = |role: &str| wishes.get(role).copied().unwrap_or_default();
 
-        // Roles with known looks come first, so that no other role takes their looks.
+        // Roles whose look is fully determined come first, so that no other role takes it.
 
         for role in roles {
             let Wish { class, shape } = wish(role);
@@ -146,8 +146,8 @@ impl Looks {
             }
         }
 
-        // Then come those with a wish. The order of scenes must not matter, or a new one would
-        // swap the colours of roles on other slides.
+        // Then come those with a partial override, and each group is sorted by name. The order of
+        // scenes must not matter, or a new one would swap the colours of roles on other slides.
         let mut others: Vec<&String> = roles.iter().collect();
         others.sort_by_key(|role| (wish(role) == Wish::default(), *role));
 
@@ -177,7 +177,7 @@ impl Looks {
         }
     }
 
-    /// The same looks in the colours of `theme`, for hosts that block styles.
+    /// Records the light colours of the theme, which become attributes for hosts that block CSS.
     pub fn in_theme(self, theme: &str) -> Looks {
         let light = theme::colours(theme)
             .into_iter()
@@ -188,23 +188,23 @@ impl Looks {
         }
     }
 
-    /// A colour of the theme in light mode, if it has one of this name.
+    /// Looks up a colour of the theme in light mode.
     pub fn light(&self, name: &str) -> Option<&str> {
         self.light.get(name).map(String::as_str)
     }
 
-    /// The accent colour in light mode that a class carries, if any.
+    /// Returns the accent colour of a role's CSS class in light mode, or `None` for other classes.
     pub fn accent(&self, class: &str) -> Option<&str> {
         let colour = if class == "primary" { "server" } else { class };
         COLOURS.contains(&colour).then(|| self.light(colour))?
     }
 
-    /// The look of a role.
+    /// Returns the look of a role, or the first default if the role is unknown.
     pub fn get(&self, role: &str) -> Look {
         self.by_role.get(role).copied().unwrap_or(LOOKS[0])
     }
 
-    /// The look of an actor: that of its role, perhaps in a colour of its own.
+    /// Returns the look of an actor: that of its role, in its individual colour if it has one.
     pub fn of_actor(&self, cast: &Cast, actor: Actor) -> Look {
         let role = cast.role_name(actor);
         let own = self
@@ -218,7 +218,7 @@ impl Looks {
         }
     }
 
-    /// The CSS classes with the colours of all roles, for captions.
+    /// Returns the colour class of each role, for highlighting role names in captions.
     pub fn in_captions(&self, is_complete: bool) -> CaptionRoles {
         let mut roles = CaptionRoles {
             is_complete,
@@ -233,10 +233,10 @@ impl Looks {
     }
 }
 
-/// A look that no role has yet, with this colour or shape if given: preferably one of [`LOOKS`]
-/// whose colour and shape are both free, then one whose shape is free, then any other combination.
+/// Picks a look that no role has yet and that satisfies `requested`: preferably one whose colour
+/// and shape are both unused, then one whose shape is unused, then any unused combination.
 fn free(wish: Wish, taken: &BTreeMap<String, Look>) -> Look {
-    // All combinations, those of `LOOKS` first.
+    // All combinations, those of `DEFAULT_LOOKS` first.
     let mut pairs: Vec<Look> = (0..LOOKS.len())
         .flat_map(|shift| {
             (0..LOOKS.len()).map(move |nth| Look {
@@ -313,7 +313,7 @@ fn shape_named(shape: &Placed<String>, diagnostics: &mut Diagnostics) -> Option<
     known.map(|(_, shape)| *shape)
 }
 
-/// How far the initial is moved down from the centre of the shape so that it looks centred.
+/// Returns how far to move the initial down from the centre of the shape, so that it looks centred.
 pub fn initial_shift(look: Look, r: i32) -> i32 {
     match look.shape {
         Shape::Drum => r * 22 / 100,
@@ -321,8 +321,9 @@ pub fn initial_shift(look: Look, r: i32) -> i32 {
     }
 }
 
-/// Draws the shape centred on (0, 0), with radius `r`.
+/// Draws the shape of a look, centred on (0, 0).
 pub fn shape(look: Look, r: i32) -> Element {
+    // The corners of polygons are in percent of the radius.
     let points: &[(i32, i32)] = match look.shape {
         Shape::Disc => return Circle::new().set("r", r).into(),
         Shape::Square => return square(r * 88 / 100, r / 6).into(),

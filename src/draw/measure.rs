@@ -1,9 +1,9 @@
-//! Turns text into the width that it needs in any font.
+//! Estimates the width of text without knowing the font.
 //!
 //! The reader's font is unknown at build time, so widths are estimates for the widest common one
 //! (DejaVu Sans Bold). In any other font, text is narrower than its space, and nothing overlaps.
 
-/// The width of a text at any size, in hundredths of the font size.
+/// The width of a bold text, in percent of the font size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Width(i64);
 
@@ -13,23 +13,23 @@ impl Width {
         Width(text.chars().map(advance).sum())
     }
 
-    /// The width in units, set in bold at `size`.
+    /// Returns the width in units when set in bold.
     pub fn bold(self, size: i32) -> i32 {
         part(self.0, size)
     }
 
-    /// The width in units, set in regular weight at `size`.
+    /// Returns the width in units when set in regular weight, estimated as 89 % of bold.
     pub fn regular(self, size: i32) -> i32 {
         part(self.bold(size).into(), 89)
     }
 }
 
-/// So many hundredths of a length, rounded up.
+/// Returns `percent` of a length, rounded up so that text never gets less space than it needs.
 fn part(length: i64, hundredths: i32) -> i32 {
     i32::try_from((length * i64::from(hundredths) + 99) / 100).unwrap_or(i32::MAX)
 }
 
-/// The widths of the words of a text. They say where its lines break at any size.
+/// The widths of the words of a text, from which its line breaks follow at any font size.
 #[derive(Debug, PartialEq, Eq)]
 pub struct WordWidths(Vec<Width>);
 
@@ -39,12 +39,12 @@ impl WordWidths {
         WordWidths(text.split_whitespace().map(Width::of).collect())
     }
 
-    /// The number of lines that [`wrap`] makes of the text.
+    /// Returns the number of lines that [`wrap_text`] would produce.
     pub fn n_lines(&self, size: i32, width_max: i32) -> usize {
         self.breaks(size, width_max).filter(|is| *is).count()
     }
 
-    /// For each word, whether it begins a line.
+    /// Wraps greedily, and yields for each word whether it begins a line.
     fn breaks(&self, size: i32, width_max: i32) -> impl Iterator<Item = bool> {
         let mut line: Option<Width> = None;
 
@@ -57,12 +57,12 @@ impl WordWidths {
     }
 }
 
-/// The width of `text` in units, set in bold at `size`.
+/// Returns the width of `text` in units when set in bold.
 pub fn bold(text: &str, size: i32) -> i32 {
     Width::of(text).bold(size)
 }
 
-/// The width of `text` in units, set in regular weight at `size`.
+/// Returns the width of `text` in units when set in regular weight.
 pub fn regular(text: &str, size: i32) -> i32 {
     Width::of(text).regular(size)
 }
@@ -82,7 +82,7 @@ pub fn wrap(text: &str, size: i32, width_max: i32) -> Vec<String> {
     lines
 }
 
-/// The width of a character, in hundredths of the font size.
+/// Estimates the advance width of a character, in percent of the font size.
 #[inline]
 fn advance(character: char) -> i64 {
     match character {
@@ -98,6 +98,7 @@ fn advance(character: char) -> i64 {
         'm' | 'w' | 'M' | 'W' | '@' | '%' | '—' | '…' => 112,
         'A'..='Z' | '−' | '+' | '=' | '<' | '>' | '→' => 88,
         '\u{0}'..='\u{2E7F}' => 72,
+        // The CJK blocks begin at U+2E80. From there on, characters count as full width.
         _ => 112,
     }
 }

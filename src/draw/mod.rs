@@ -1,8 +1,8 @@
 //! Turns a scene into SVG.
 //!
-//! Lengths are whole units of the picture, so the same scene gives the same bytes on every machine.
-//! [`unstyled::markup`] escapes all text in a picture, and [`number::number`] formats the few
-//! fractions.
+//! Lengths are integers in SVG user units, so the same scene gives the same bytes on every machine.
+//! [`markup::serialize_svg`] escapes all text in a picture, and [`number::format_number`] formats
+//! the few fractions.
 
 pub mod animation;
 pub mod area;
@@ -27,8 +27,7 @@ mod unstyled;
 use crate::draw::look::Looks;
 use svg::node::element::Element;
 
-/// The element as markup for an HTML page, which does not need the XML namespace and whose style
-/// may be blocked.
+/// Serializes an SVG element for inlining in HTML, where it needs no XML namespace.
 fn in_html(mut svg: Element, looks: &Looks) -> String {
     svg.get_attributes_mut().remove("xmlns");
     unstyled::markup(&svg, looks)

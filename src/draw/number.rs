@@ -1,4 +1,4 @@
-//! Turns numbers into text, the same everywhere.
+//! Formats the fractions in pictures and CSS, in the same way everywhere.
 
 /// Rounds to a hundredth: `12.5`, `3`, `-0.25`. Never `-0`, never `1e-7`.
 pub fn number(value: f64) -> String {

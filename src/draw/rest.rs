@@ -1,7 +1,9 @@
-//! Chooses where messages rest: each on its own line or just touching it, as near as possible
-//! to where it would rest alone, covering nothing, and in the order of sending.
+//! Chooses the positions at which messages in flight rest: each on its own line or just touching
+//! it, as near as possible to its preferred position, covering nothing, and in the order of
+//! sending.
 //!
-//! All places are chosen together. `web/player/draw/rest.js` follows the same rule while a page
+//! This is a local search: each message in turn takes its cheapest candidate position, given the
+//! others, until nothing changes. `web/player/draw/rest.js` follows the same rule while a page
 //! plays.
 
 use crate::draw::area::{Area, Point, Size, point};
@@ -10,29 +12,29 @@ use crate::draw::connection::CLEAR;
 use crate::scene::cast::Actor;
 use std::ops::Range;
 
-/// How far a message may rest beside its line, which it still touches, in halves of its size.
+/// The offsets from its line at which a message still touches it, in halves of its size.
 const ASIDE: [(i32, i32); 5] = [(0, 0), (0, -1), (0, 1), (-1, 0), (1, 0)];
-/// The sizes of messages, in hundredths. A smaller one is used if more of them then have room.
+/// The scales to try for messages, in percent. A smaller one is used if more messages then fit.
 const SCALES: [i32; 3] = [100, 85, 70];
-/// The width and height of a message with a single letter, in hundredths of the font size.
+/// The width and height of a message that shows only one letter, in percent of the font size.
 const SHORT: i32 = 140;
-/// The number of steps from one end of a line to the other.
+/// The number of intervals between the candidate positions on a line.
 const STEPS: i32 = 32;
-/// The maximum number of times that every message looks for a better place.
+/// The maximum number of passes of the local search.
 const PASSES: usize = 6;
-/// The distances that messages keep from each other and from the names of roles.
+/// The distance that messages keep from each other and from the names of roles.
 const AIR: i32 = 2;
-/// What it costs to cover another message, and to overtake one.
+/// The costs of covering another message, and of overtaking one on the same line.
 const COVERS: f64 = 20.0;
 const OVERTAKES: f64 = 20.0;
-/// What it costs to be nearer to another line, and by how many units that counts.
+/// The cost of being nearer to another line than to its own, by more than the tolerance in units.
 const STRAYS: f64 = 50.0;
 const STRAYS_FROM: f64 = 2.0;
 
 /// The corners of a line, including both ends.
 pub type Line = Vec<Point>;
 
-/// A message that rests on its way.
+/// A message that needs a resting position.
 #[derive(Debug)]
 pub struct Message {
     /// The sender and the receiver.
@@ -41,42 +43,44 @@ pub struct Message {
     pub line: Line,
     /// The size of its pill.
     pub size: Size,
-    /// The part of its way after which it would rest if it were alone.
+    /// The fraction of the free part of its line at which it would rest if it were alone.
     pub wish: f64,
     /// When it rests. It keeps away only from those that rest at the same time.
     pub time: Range<u32>,
 }
 
-/// The space between actors.
+/// The area in which messages are placed, with its obstacles.
 #[derive(Debug)]
 pub struct Space<'a> {
     /// Where the actors and the lines between them are.
     pub arrangement: &'a Arrangement,
-    /// The areas of the actors …
+    /// The bounding boxes of the actors.
     pub actors: Vec<Area>,
-    /// … and of the names of the roles.
+    /// The bounding boxes of the names of the roles.
     pub names: Vec<Area>,
-    /// The picture, which messages do not leave.
+    /// The bounds that messages stay within.
     pub frame: Area,
 }
 
-/// Where a message rests.
+/// A resting position of a message.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Place {
-    /// The area that it covers.
+    /// The rectangle that it covers.
     pub area: Area,
-    /// How far along its line, from 0 to 1, and the ends of the part where it covers nothing.
+    /// How far along its line it is, from 0 to 1.
     pub part: f64,
+    /// The fractions between which the message can move along the line without covering anything.
     pub open: (f64, f64),
     /// Whether there is only room for the first letter of its text.
     pub is_short: bool,
-    /// How far it has come, for the order on a line.
+    /// Its projection on the direction of the line, unnormalized, to order the messages on it.
     ahead: f64,
+    /// The cost of this position, regardless of other messages.
     cost: f64,
 }
 
 impl Place {
-    /// The part of a text for which there is room.
+    /// Returns `text`, or only its first letter if there is no room for more.
     pub fn label(&self, text: &str) -> String {
         let letters = text.chars();
         let count = if self.is_short { 1 } else { usize::MAX };
@@ -84,7 +88,7 @@ impl Place {
     }
 }
 
-/// The places of messages, which are given in the order of sending, and their scale in hundredths.
+/// Places messages, which are given in the order of sending. Also returns their scale in percent.
 pub fn places(messages: &[Message], space: &Space<'_>) -> (Vec<Place>, i32) {
     let mut best: Option<(usize, Vec<Place>, i32)> = None;
     for scale in SCALES {
@@ -109,8 +113,9 @@ pub fn places(messages: &[Message], space: &Space<'_>) -> (Vec<Place>, i32) {
     (places, scale)
 }
 
-/// Gives each message the best place beside the others, in the order of sending or the reverse,
-/// again and again until none finds a better one. Also returns how many have no room.
+/// Moves each message to its cheapest position given the others, in the order of sending or the
+/// reverse, until nothing changes. Also returns how many overlap, are out of order or are
+/// abbreviated.
 fn placed(messages: &[Message], choices: &[Vec<Place>], is_reversed: bool) -> (usize, Vec<Place>) {
     let mut places: Vec<Option<Place>> = vec![None; messages.len()];
 
@@ -130,7 +135,7 @@ fn placed(messages: &[Message], choices: &[Vec<Place>], is_reversed: bool) -> (u
             let mut least = f64::INFINITY;
             let mut best = choices[0];
             for place in choices {
-                // They are sorted, so all others cost at least as much.
+                // Candidates are sorted, and other messages only add to the cost.
                 if place.cost >= least {
                     break;
                 }
@@ -151,7 +156,8 @@ fn placed(messages: &[Message], choices: &[Vec<Place>], is_reversed: bool) -> (u
     (faults, places.into_iter().flatten().collect())
 }
 
-/// All places where a message could rest, the best first.
+/// Returns all candidate positions of a message, cheapest first. It is abbreviated only if its full
+/// size fits nowhere.
 fn choices(message: &Message, space: &Space<'_>, scale: i32) -> Vec<Place> {
     let size = Size {
         width: message.size.width * scale / 100,
@@ -183,7 +189,8 @@ fn choices(message: &Message, space: &Space<'_>, scale: i32) -> Vec<Place> {
     }]
 }
 
-/// The places on the way of a message, and beside it, at which it covers no actor and no name.
+/// Returns the positions on and beside the line of a message at which it covers no actor and no
+/// name, each with its cost.
 fn free_places(message: &Message, space: &Space<'_>, size: Size, is_short: bool) -> Vec<Place> {
     let parts = (0..=STEPS).map(|nth| f64::from(nth) / f64::from(STEPS));
     let points: Vec<(f64, Point)> = parts
@@ -221,7 +228,7 @@ fn free_places(message: &Message, space: &Space<'_>, size: Size, is_short: bool)
                 continue;
             }
 
-            // It must be clear to which line it belongs.
+            // It must be clear to which line the message belongs.
             let own = distance(&own, area);
             let other = distance(&others, area);
             let near = if other < own - STRAYS_FROM {
@@ -230,6 +237,7 @@ fn free_places(message: &Message, space: &Space<'_>, size: Size, is_short: bool)
                 (1.0 - other / f64::from(space.arrangement.letters.name())).max(0.0)
             };
 
+            // Leaving the line costs as much as being off by three quarters of its length.
             let aside = 1.5 * f64::from(right.abs() + down.abs());
             let cost = 2.0 * (part - best).abs() + aside + near;
             let ahead =
@@ -248,7 +256,7 @@ fn free_places(message: &Message, space: &Space<'_>, size: Size, is_short: bool)
 }
 
 impl Space<'_> {
-    /// Whether a message covers nothing here.
+    /// Whether a message with this rectangle is within the bounds and covers no actor or name.
     pub fn is_free(&self, area: Area) -> bool {
         let mut actors = self.actors.iter();
         let mut names = self.names.iter();
@@ -257,9 +265,9 @@ impl Space<'_> {
             && !names.any(|name| area.meets(*name, AIR))
     }
 
-    /// The line from one actor to another for a message of this width, and whether the picture
-    /// always shows it. Authors may leave out lines, and the loop of an actor that sends to itself
-    /// is only shown while it does.
+    /// Returns the line from one actor to another, and whether the picture always shows it. Authors
+    /// may leave out lines, and the loop of an actor that sends to itself is only shown while it
+    /// does.
     pub fn line(&self, from: Actor, to: Actor, wide: i32) -> (Line, bool) {
         let ends = (from.min(to), from.max(to));
         let mut lines = self.arrangement.connections.iter();
@@ -280,14 +288,15 @@ impl Space<'_> {
         (vec![a.centre(), b.centre()], false)
     }
 
-    /// A loop beside an actor, on the outer side if there is room, even if it is only long enough
-    /// for a message of this width.
+    /// Routes the loop for messages from an actor to itself. It prefers the outer side, even if the
+    /// loop is then only just long enough for the message.
     fn own_loop(&self, body: Area, wide: i32) -> Line {
         let letter = self.arrangement.letters.name();
         let outwards = if body.x < 0 { -1 } else { 1 };
         let least = CLEAR + wide / 2;
 
-        // The direction, how far it goes, and the width that must be free there.
+        // The candidates: a direction, the length of the loop, and the width that must be free at
+        // its far end.
         let sides = [outwards, -outwards].into_iter().flat_map(|side| {
             [
                 (point(side, 0), letter * 7 / 2, 5 * letter),
@@ -330,8 +339,8 @@ impl Space<'_> {
     }
 }
 
-/// What it costs if a message rests here while the others rest at their places. Stops counting at
-/// `enough`.
+/// Returns the cost of `candidate` for the message at `index`, given where the others are. Stops
+/// adding once it reaches `cutoff`.
 fn cost_among(
     messages: &[Message],
     places: &[Option<Place>],
@@ -356,6 +365,7 @@ fn cost_among(
 
         let (a, b) = (place.area, its.area);
         if a.meets(b, AIR) {
+            // Larger overlaps cost up to three times as much, so that a crowd still spreads out.
             let across = (a.width + b.width) / 2 + AIR - (a.x - b.x).abs();
             let down = (a.height + b.height) / 2 + AIR - (a.y - b.y).abs();
             let part = |of: i32, all: i32| (f64::from(of) / f64::from(all)).min(1.0);
@@ -374,7 +384,7 @@ fn cost_among(
     cost
 }
 
-/// The point after this part of a line, from 0 to 1.
+/// Returns the point at a fraction (0 to 1) of the length of a line.
 pub fn along(line: &[Point], part: f64) -> Point {
     let mut left = part * length(line);
 
@@ -401,7 +411,7 @@ fn length(line: &[Point]) -> f64 {
         .sum()
 }
 
-/// The first part of a line, up to this point.
+/// Returns the start of a line, up to a fraction (0 to 1) of its length.
 pub fn until(line: &[Point], part: f64) -> Line {
     let mut way = Vec::new();
 
@@ -416,7 +426,7 @@ pub fn until(line: &[Point], part: f64) -> Line {
     way
 }
 
-/// How far the middle of an area is from the nearest of these straight pieces of lines.
+/// Returns the distance from the centre of `rect` to the nearest of these segments.
 fn distance(pieces: &[&[Point]], area: Area) -> f64 {
     let squares = pieces.iter().map(|ends| {
         let dx = f64::from(ends[1].x - ends[0].x);
@@ -424,7 +434,7 @@ fn distance(pieces: &[&[Point]], area: Area) -> f64 {
         let right = f64::from(area.x - ends[0].x);
         let down = f64::from(area.y - ends[0].y);
 
-        // The nearest point of this piece, from one end to the other.
+        // Projects the centre onto the segment. `max` guards against a segment of length 0.
         let part = (right * dx + down * dy) / (dx * dx + dy * dy).max(1.0);
         let part = part.clamp(0.0, 1.0);
         let (right, down) = (right - dx * part, down - dy * part);

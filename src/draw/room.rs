@@ -1,12 +1,13 @@
-//! The spaces for pictures: one for each kind of window, and one for paper.
+//! The viewports that pictures are laid out for: one for each kind of window, and one for paper.
 
 use crate::draw::area::Size;
 
-/// The size of the smallest letters on a screen, in pixels. If a picture would have to get smaller,
-/// the page scrolls instead.
+/// The smallest font size on a screen, in pixels. If a picture would have to get smaller, the page
+/// scrolls instead.
 pub const LETTERS_MIN: i32 = 12;
 
-/// The space for a picture: its size, the direction in which roles are placed, and what to try.
+/// The space for a picture: its size, the direction in which roles are placed, and the options that
+/// the layout tries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Room {
     /// The width in units. A picture is scaled to its space and keeps these proportions.
@@ -15,14 +16,13 @@ pub struct Room {
     pub height: i32,
     /// Whether roles are arranged in rows rather than columns.
     pub is_tall: bool,
-    /// The heights to try, in hundredths of `height`, with their prices (see
-    /// [`crate::draw::layout`]). On most screens, a higher picture is scaled down and has smaller
-    /// letters, or the slide scrolls.
+    /// The heights to try, in percent of `height`, with their costs (see [`crate::draw::layout`]).
+    /// On most screens, a taller picture is scaled down and has smaller text, or the slide scrolls.
     pub heights: &'static [(i32, i32)],
-    /// The letters to try: the font size of values, the row height in hundredths of it, and the
-    /// price.
+    /// The fonts to try, largest first: the font size of values, the row height in percent of it,
+    /// and the cost.
     pub letters: &'static [(i32, i32, i32)],
-    /// The height that can be seen at once, in pixels, if a part of a higher picture is hidden.
+    /// The height in pixels that is visible without scrolling, if taller pictures scroll.
     pub seen: Option<i32>,
 }
 
@@ -62,7 +62,7 @@ pub const WIDE: Room = Room {
     seen: None,
 };
 
-/// A slide with a panel open beside the picture, and windows that are neither wide nor upright.
+/// A slide with a panel open beside the picture, and windows that are neither wide nor portrait.
 pub const BESIDE: Room = Room {
     width: 726,
     height: 440,
@@ -87,7 +87,7 @@ pub const BESIDE: Room = Room {
     seen: None,
 };
 
-/// An upright window. On a phone, a unit is about a pixel.
+/// A portrait window. On a phone, a unit is about a pixel.
 pub const TALL: Room = Room {
     width: 353,
     height: 370,
@@ -116,7 +116,7 @@ pub const TALL: Room = Room {
         (16, 125, 48),
         (15, 125, 54),
         (14, 120, 110),
-        // On a small phone, these have less than 12 pixels.
+        // On a small phone, these are smaller than 12 pixels.
         (13, 120, 150),
         (11, 120, 400),
     ],

@@ -32,10 +32,10 @@ use svg::node::element::{Group, Path, Rectangle, SVG, Text};
 /// of the available space, and what lies outside the square is still visible.
 const SQUARE: i32 = WIDE.height;
 
-/// The height of a slide's picture where the style of the page is blocked. With it, the picture is
-/// as wide as the window.
+/// The height of a slide's picture if the page's CSS is blocked. At this height, the picture is
+/// about as wide as the window.
 const UNSTYLED_HEIGHT: &str = "33vw";
-/// The widths of pictures in the overview, and of all others, in the same case.
+/// The widths of thumbnails, and of all other pictures, if the CSS is blocked.
 const UNSTYLED_SMALL: i32 = 320;
 pub(super) const UNSTYLED_WIDTH: &str = "80vmin";
 
@@ -48,16 +48,16 @@ pub struct Picture {
     pub wide: ArrangementStyle,
     /// How it is arranged beside an open panel.
     pub beside: ArrangementStyle,
-    /// How it is arranged in an upright window.
+    /// How it is arranged in a portrait window.
     pub tall: ArrangementStyle,
 }
 
-/// One of a picture's arrangements.
+/// The CSS for one of a picture's arrangements.
 #[derive(Debug)]
 pub struct ArrangementStyle {
     /// CSS rules, for use inside a media query or a rule that says when to apply them.
     pub style: String,
-    /// The width at which its letters are legible, in pixels.
+    /// The minimum width at which its text is legible, in pixels.
     pub width_min: i32,
 }
 
@@ -130,6 +130,7 @@ pub fn thumbnail(scene: &Scene, looks: &Looks) -> String {
     let wide = layout::arrange(scene, WIDE);
     let used = used(&wide);
 
+    // Thumbnails are 16:9, and the minimum width keeps a small cast from being blown up.
     let width = used.width.max(used.height * 16 / 9).max(WIDE.width * 3 / 5);
 
     let view = Area {
@@ -144,7 +145,7 @@ pub fn thumbnail(scene: &Scene, looks: &Looks) -> String {
     in_html(svg.set("width", UNSTYLED_SMALL).into(), looks)
 }
 
-/// Draws a picture for paper, cropped to its contents. It does not show how the story goes on.
+/// Draws the initial picture for print, cropped to its contents.
 pub fn on_paper(scene: &Scene, looks: &Looks) -> String {
     let wide = layout::arrange(scene, WIDE);
     let backdrop = &mut Backdrop::of(scene, looks, &wide, used(&wide));
@@ -157,7 +158,7 @@ pub fn on_paper(scene: &Scene, looks: &Looks) -> String {
     in_html(svg.set("width", UNSTYLED_WIDTH).into(), looks)
 }
 
-/// Draws the beats of a scene for paper, each with the messages that travelled in it.
+/// Draws the beats of a scene for print, each with the messages that travelled in it.
 pub fn frames(scene: &Scene, looks: &Looks, frames: &[KeyFrame]) -> Vec<String> {
     // All frames share one arrangement, which has room for everything shown later, so actors stay
     // in place from one frame to the next.
@@ -179,24 +180,24 @@ pub fn frames(scene: &Scene, looks: &Looks, frames: &[KeyFrame]) -> Vec<String> 
         .collect()
 }
 
-/// The font size of values on a screen of 1280 by 720, in pixels.
+/// Returns the font size of values on a 1280 by 720 screen, in pixels.
 pub fn letters(scene: &Scene) -> i32 {
     let wide = layout::arrange(scene, WIDE);
     wide.letters.value * WIDE.width / wide.size.width
 }
 
-/// What the pictures of a scene have in common.
+/// The parts that the still pictures of a scene have in common.
 struct Backdrop<'a> {
     arrangement: &'a Arrangement,
-    /// The part that is shown.
+    /// The visible rectangle.
     view: Area,
     /// The names of the roles.
     names: Group,
-    /// The markup of each actor in the last picture. Most look the same in the next one.
+    /// The markup of each actor in the previous picture, cached because most do not change.
     figures: BTreeMap<Actor, (Pose, Blob)>,
 }
 
-/// What may be different about an actor in the pictures of one scene.
+/// The state of an actor that can differ between the pictures of one scene.
 #[derive(PartialEq)]
 struct Pose {
     is_dead: bool,
@@ -205,7 +206,7 @@ struct Pose {
 }
 
 impl<'a> Backdrop<'a> {
-    /// The backdrop of pictures that show this part of an arrangement.
+    /// Creates the backdrop for pictures that show the part `view` of an arrangement.
     fn of(scene: &Scene, looks: &Looks, arrangement: &'a Arrangement, view: Area) -> Backdrop<'a> {
         Backdrop {
             arrangement,
@@ -215,7 +216,7 @@ impl<'a> Backdrop<'a> {
         }
     }
 
-    /// Draws an actor at its place.
+    /// Draws an actor at its position, or reuses its markup if it has not changed.
     fn figure(&mut self, scene: &Scene, looks: &Looks, actor: Actor) -> Blob {
         let pose = Pose {
             is_dead: scene.dead.contains(&actor),
@@ -233,7 +234,7 @@ impl<'a> Backdrop<'a> {
     }
 }
 
-/// Draws a picture that stands still.
+/// Draws a static picture with these messages, or with a sequence diagram.
 fn still(
     scene: &Scene,
     looks: &Looks,
@@ -263,7 +264,7 @@ fn still(
         .add(world)
 }
 
-/// The area that everything in a picture covers, with a small margin.
+/// Returns the bounding box of everything in a picture, with a small margin.
 pub(super) fn used(arrangement: &Arrangement) -> Area {
     let letters = arrangement.letters;
     let size = Size {
@@ -302,7 +303,8 @@ pub(super) fn used(arrangement: &Arrangement) -> Area {
     )
 }
 
-/// The group that contains everything, scaled from the size of its arrangement to this width.
+/// Creates the empty group that will contain everything, scaled from the size of its arrangement to
+/// `width`.
 pub(super) fn world(arrangement: &Arrangement, width: i32) -> Group {
     let group = Group::new()
         .set("class", "world")
@@ -365,7 +367,7 @@ pub(super) fn background(scene: &Scene, arrangement: &Arrangement) -> Group {
     group
 }
 
-/// The areas that the names of the roles cover.
+/// Returns the bounding boxes of the role names.
 fn places_of_names(scene: &Scene, arrangement: &Arrangement) -> Vec<Area> {
     if arrangement.names.len() < 2 {
         return Vec::new();
@@ -410,7 +412,7 @@ pub(super) fn names(scene: &Scene, looks: &Looks, arrangement: &Arrangement) -> 
     group
 }
 
-/// Draws an actor at its place.
+/// Draws an actor at its position.
 fn placed(scene: &Scene, looks: &Looks, arrangement: &Arrangement, actor: Actor) -> Group {
     let look = looks.of_actor(&scene.cast, actor);
     let card = &arrangement.cards[actor.role];
@@ -418,7 +420,7 @@ fn placed(scene: &Scene, looks: &Looks, arrangement: &Arrangement, actor: Actor)
     figure.set("transform", arrangement.at[&actor].centre().translate())
 }
 
-/// What messages keep away from.
+/// Collects the bounds and the obstacles for placing messages.
 pub(super) fn space<'a>(scene: &Scene, arrangement: &'a Arrangement) -> Space<'a> {
     Space {
         arrangement,
@@ -477,7 +479,7 @@ fn messages(scene: &Scene, looks: &Looks, flights: &[Flight], arrangement: &Arra
     Group::new().add(arrows).add(pills)
 }
 
-/// A message that rests in the middle of its way if there is room.
+/// Describes a message for placement. It prefers the middle of its line.
 fn message(flight: &Flight, space: &Space<'_>) -> Message {
     let Arrangement { letters, lines, .. } = *space.arrangement;
     let size = connection::pill(&label(flight), letters, lines);
@@ -490,7 +492,7 @@ fn message(flight: &Flight, space: &Space<'_>) -> Message {
     }
 }
 
-/// The text of a message, with a sign if it was lost.
+/// Returns the text of a message, with a cross if it was lost.
 fn label(Flight { label, fate, .. }: &Flight) -> String {
     match fate {
         Fate::Lost => format!("✕\u{a0}{label}"),
@@ -504,7 +506,8 @@ fn arrow(class: &str, line: &[Point]) -> Path {
         .set("d", connection::path(line))
 }
 
-/// A place near the middle of its line, or beside it, where a message covers nothing.
+/// Finds a position for the label of a message that has arrived: near the middle of its line, or
+/// above or below it, where it covers nothing.
 fn free_place(line: &[Point], size: Size, space: &Space<'_>, taken: &[Area]) -> Option<Area> {
     for aside in [0, -1, 1, -2, 2] {
         for part in [0.4, 0.5, 0.3, 0.6, 0.2, 0.7, 0.1, 0.8, 0.0, 0.9] {
@@ -519,7 +522,7 @@ fn free_place(line: &[Point], size: Size, space: &Space<'_>, taken: &[Area]) -> 
     None
 }
 
-/// Draws a message as a pill with its text inside, whose scale is in hundredths.
+/// Draws a message as a pill with its text inside.
 pub(super) fn pill(
     label: &str,
     class: &str,
@@ -545,7 +548,7 @@ pub(super) fn pill(
     for (nth, line) in (0..).zip(lines) {
         let y = (2 * nth + 1 - count) * step / 2;
         let mut text = Text::new(line).set("y", y).set("dy", ".35em");
-        // Only the text is scaled, because the place has the size of the pill.
+        // Only the text is scaled, to `scale` percent, because `rect` already has the scaled size.
         if scale != 100 {
             let scale = number(f64::from(scale) / 100.0);
             text = text.set("transform", format!("scale({scale})"));
@@ -555,9 +558,9 @@ pub(super) fn pill(
     group
 }
 
-/// The size in pixels at which a picture is still legible.
+/// Returns the smallest size in pixels at which all text of a picture is legible.
 fn least(arrangement: &Arrangement) -> Size {
-    // The initial in a badge is about as large as its radius.
+    // The initial has a font size of 25 in a badge of radius 30, and is scaled with it.
     let badges = arrangement.cards.iter().map(|card| card.radius * 25 / 30);
     let smallest = badges.fold(arrangement.letters.name(), i32::min).max(1);
 
@@ -568,14 +571,14 @@ fn least(arrangement: &Arrangement) -> Size {
     }
 }
 
-/// The CSS rule with the proportions of a picture, and its least height.
+/// Returns the CSS rule with the aspect ratio and the minimum height of a picture.
 fn size(arrangement: &Arrangement) -> String {
     let Size { width, height } = arrangement.size;
     let least = least(arrangement).height;
     format!(".stage{{--ratio:{width}/{height};--least:{least}px}}")
 }
 
-/// The CSS rules that move everything to its position in another arrangement.
+/// Returns the CSS rules that move everything to its position in this arrangement.
 fn style(scene: &Scene, arrangement: &Arrangement) -> String {
     // A browser fits the square view box to the shorter side of the available space.
     let Size { width, height } = arrangement.size;
@@ -630,7 +633,7 @@ fn style(scene: &Scene, arrangement: &Arrangement) -> String {
     style
 }
 
-/// The parts of a card, each with its CSS declarations.
+/// Returns a selector and its CSS declarations for each part of a card.
 fn card_rules(card: &Card, letters: Letters) -> Vec<(String, String)> {
     let mut rules = Vec::new();
     for (part, more) in [(".panel", 0), (".ring", figure::RING)] {
@@ -658,7 +661,7 @@ fn card_rules(card: &Card, letters: Letters) -> Vec<(String, String)> {
     rules
 }
 
-/// The same as [`Point::translate`] in CSS.
+/// Like [`Point::to_svg_translate`], but in CSS syntax.
 fn css_translate(Point { x, y }: Point) -> String {
     format!("translate({x}px,{y}px)")
 }

@@ -1,4 +1,4 @@
-//! Turns the text of a theme into its colours.
+//! Parses the colours out of a theme's CSS.
 
 use crate::draw::css;
 use std::collections::BTreeMap;
@@ -7,13 +7,13 @@ use std::ops::Range;
 /// A colour of a theme.
 #[derive(Debug)]
 pub struct Colour {
-    /// How it is written for light and for dark mode.
+    /// Its CSS value in light and in dark mode.
     pub modes: [String; 2],
-    /// Its position in the text.
+    /// The byte range of its declaration in the theme.
     pub at: Range<usize>,
 }
 
-/// The colours of a theme, by name.
+/// Parses the custom properties of a theme, by name without the `--`.
 pub fn colours(theme: &str) -> BTreeMap<&str, Colour> {
     let mut colours = BTreeMap::new();
     for block in css::rules(theme).into_iter().filter_map(|rule| rule.block) {
@@ -22,6 +22,7 @@ pub fn colours(theme: &str) -> BTreeMap<&str, Colour> {
                 continue;
             };
 
+            // Both are slices of the theme, so the pointers give their offsets.
             let start = name.as_ptr() as usize - theme.as_ptr() as usize;
             let end = value.as_ptr() as usize + value.len() - theme.as_ptr() as usize;
             let colour = Colour {
@@ -34,7 +35,7 @@ pub fn colours(theme: &str) -> BTreeMap<&str, Colour> {
     colours
 }
 
-/// A value in light and in dark mode.
+/// Resolves `light-dark()` in a CSS value, for light and for dark mode.
 pub fn modes(value: &str) -> [String; 2] {
     let mode = |of: fn(&[String]) -> String| css::replaced(value, "light-dark", of);
     [

@@ -1,6 +1,6 @@
-//! Turns a picture into markup. Its classes also become SVG attributes, so that it can be read on
-//! hosts whose security policy blocks the style of the page, and in programs such as PowerPoint,
-//! which do not know its variables. Where the style applies, it overrides all of them.
+//! Serializes a picture, and adds presentation attributes for its classes. They keep it readable on
+//! hosts whose security policy blocks the CSS of the page, and in programs such as PowerPoint,
+//! which do not support CSS variables. Where the CSS applies, it overrides all of them.
 
 use crate::draw::look::Looks;
 use rustc_hash::FxHashMap;
@@ -11,9 +11,9 @@ use svg::node::Node;
 /// Attributes with their values.
 type Attributes = &'static [(&'static str, &'static str)];
 
-/// The attributes of elements with a class, or with a name such as `text`. They may have to be
-/// directly inside an element with another class, which comes first. Later entries override earlier
-/// ones. `--ink` is a colour of the theme, and `--accent` the one of the role.
+/// A tiny style sheet. Each entry has the class that the parent must have (or `""`), the class or
+/// tag name to match, and the attributes to set. Later entries override earlier ones. `--ink` and
+/// the like are colours of the theme, and `--accent` is that of the role.
 const ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     (
         "",
@@ -61,7 +61,7 @@ const ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     ),
     ("", "shape", &[("fill", "--accent")]),
     ("", "inset", &[("fill", "none"), ("stroke", "--on-accent")]),
-    // Some programs measure an `em` by another text.
+    // Some programs resolve `em` against the wrong font size, so this is 0.35em in units.
     (
         "",
         "initial",
@@ -135,7 +135,7 @@ const ATTRIBUTES: &[(&str, &str, Attributes)] = &[
     ("", "all", &[("display", "none"), ("fill", "--ink")]),
 ];
 
-/// The markup of a picture, without line breaks around texts, which some browser engines render as
+/// Serializes a picture, without line breaks around text, which some browser engines render as
 /// spaces.
 pub fn markup(picture: &dyn Node, looks: &Looks) -> String {
     let around = Around {
@@ -151,7 +151,7 @@ pub fn markup(picture: &dyn Node, looks: &Looks) -> String {
     markup.text
 }
 
-/// What an element needs to know about the one around it.
+/// The state that an element inherits from its parent.
 struct Around<'a> {
     classes: &'a [&'a str],
     /// The colour of its role.
@@ -165,13 +165,13 @@ struct Markup<'a> {
 }
 
 impl Markup<'_> {
-    /// Adds an element, or a text.
+    /// Writes an element or a text node.
     fn add(&mut self, element: &dyn Node, around: &Around<'_>) {
         let Some(own) = element.get_attributes() else {
             return write!(self.text, "{element}").expect("writing to memory cannot fail");
         };
 
-        // Its classes add a few attributes.
+        // Reserves room for the few attributes that its classes add.
         let name = element.get_name();
         let mut attributes = Vec::with_capacity(own.len() + 4);
         attributes.extend(own.iter().map(|(name, value)| (name.as_str(), &**value)));
@@ -190,7 +190,7 @@ impl Markup<'_> {
                 .or(around.accent)
         };
 
-        // Nobody sees what is inside a hidden element.
+        // The contents of a hidden element need no fallback attributes.
         if !around.is_hidden {
             for (name, value) in painted(name, &classes, around.classes) {
                 let value = match value.strip_prefix("--") {
@@ -198,12 +198,13 @@ impl Markup<'_> {
                     Some(colour) => looks.light(colour),
                     None => Some(value),
                 };
-                // A theme of a deck may lack a colour.
+                // A custom theme may lack a colour.
                 let Some(value) = value else { continue };
                 attributes.retain(|(other, _)| *other != name);
                 attributes.push((name, value));
             }
         }
+        // The `svg` crate keeps attributes in a hash map, so they are sorted for stable output.
         attributes.sort_unstable_by_key(|(name, _)| *name);
 
         self.text.extend(["<", name]);
@@ -222,7 +223,7 @@ impl Markup<'_> {
         self.add_all(element, &inside);
     }
 
-    /// Adds what is inside an element, and its end.
+    /// Finishes the start tag of an element, and writes its children and its end tag.
     fn add_all(&mut self, element: &dyn Node, inside: &Around<'_>) {
         let name = element.get_name();
         let children = element.get_children().map_or(&[][..], Vec::as_slice);
@@ -247,7 +248,7 @@ impl Markup<'_> {
         self.text.extend(["</", name, ">"]);
     }
 
-    /// Adds the value of an attribute.
+    /// Writes an attribute value, escaped.
     fn escape(&mut self, value: &str) {
         let mut from = 0;
         for (at, byte) in value.bytes().enumerate() {
@@ -266,14 +267,13 @@ impl Markup<'_> {
     }
 }
 
-/// The attributes of an element with this name and these classes, directly inside one with the
-/// classes `around`.
+/// Returns the fallback attributes for an element with this tag name and these classes.
 fn painted(
     name: &str,
     classes: &[&str],
     around: &[&str],
 ) -> impl Iterator<Item = (&'static str, &'static str)> {
-    /// The positions of the entries for each class or name.
+    /// The indices of the entries for each class or tag name.
     static ENTRIES: LazyLock<FxHashMap<&str, Vec<usize>>> = LazyLock::new(|| {
         let mut entries = FxHashMap::<_, Vec<_>>::default();
         for (nth, (_, one, _)) in ATTRIBUTES.iter().enumerate() {
