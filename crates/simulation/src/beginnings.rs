@@ -1,4 +1,4 @@
-//! Finds the ways in which a run can begin, if registers may begin with any of several values.
+//! Enumerates the initial states of a run in which registers may start with one of several values.
 
 use crate::moves::{Move, take};
 use crate::settle::Drive;
@@ -6,22 +6,22 @@ use crate::world::{Rules, Step, World};
 use protocol::evaluate::{Choice, Computed};
 use protocol::value::{ActorId, Value};
 
-/// The first values that can be chosen in a world.
+/// The initial states that a world allows: one for each combination of open initial values.
 #[derive(Clone, Debug)]
 pub struct Beginnings {
-    /// For each open register of each actor: the rule that chooses, and the values.
+    /// For each open register: its actor, the rule that chooses its value, and the possible values.
     open: Vec<(ActorId, usize, Vec<Value>)>,
 }
 
-/// One way to begin: the moves that choose each first value, and the world after them.
+/// One initial state: the moves that choose its values, and the world after them.
 pub type Beginning = (Vec<Move>, Computed<World>);
 
 impl Beginnings {
-    /// The first values that can be chosen in `start`.
+    /// Collects the initial values that can still be chosen in `start`.
     ///
     /// # Errors
     ///
-    /// If they cannot be computed.
+    /// Fails if computing them causes a runtime error.
     pub fn of(rules: Rules<'_>, start: &World) -> Computed<Beginnings> {
         let mut open = Vec::new();
 
@@ -40,15 +40,15 @@ impl Beginnings {
         self.open.is_empty()
     }
 
-    /// The number of ways to begin.
+    /// Returns the number of initial states.
     pub fn count(&self) -> u64 {
         self.open
             .iter()
             .fold(1, |count, (.., all)| count.saturating_mul(all.len() as u64))
     }
 
-    /// The way to begin that `pick` selects: it gets the number of values of each open register,
-    /// and returns the position of one.
+    /// Builds one initial state. `pick` gets the number of values of each open register, and
+    /// returns the index of one.
     pub fn one(
         &self,
         rules: Rules<'_>,
@@ -65,7 +65,7 @@ impl Beginnings {
             let ran = u8::try_from(*rule).expect("a role has fewer rules");
             moves.push(Move::Act(*actor, vec![ran], Some(all[nth].clone())));
 
-            // Even if one choice causes an error, the moves show all of them.
+            // Even if one choice causes an error, the moves list all choices.
             let chooses = vec![Step::Do(*actor, Choice { rule: *rule, nth })];
             if result.is_ok() {
                 result = take(rules, &mut world, drive, *actor, chooses).map(drop);
@@ -74,7 +74,7 @@ impl Beginnings {
         (moves, result.map(|()| world))
     }
 
-    /// All ways to begin, one after another.
+    /// Iterates over all initial states.
     pub fn all<'a>(
         &'a self,
         rules: Rules<'a>,
@@ -82,6 +82,7 @@ impl Beginnings {
         start: &'a World,
     ) -> impl Iterator<Item = Beginning> + 'a {
         (0..self.count()).map(move |mut nth| {
+            // Read the index as a mixed-radix number, with one digit for each open register.
             self.one(rules, drive, start, |count| {
                 let at = nth % count as u64;
                 nth /= count as u64;

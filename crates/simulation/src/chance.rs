@@ -1,19 +1,21 @@
-//! Numbers drawn from a seed, the same on every machine.
+//! Seeded random numbers that are the same on every machine.
 //!
-//! A run draws no numbers while it is played: its seed gives a list of numbers beforehand, and
-//! which of them a message takes depends on its channel and on how many messages that channel has
-//! carried. So if one thing in a run changes, the timing of everything else stays the same, and a
-//! page needs only the list and no generator.
+//! A run draws no numbers while it is played. Its seed yields a table of numbers beforehand, and a
+//! message picks its entry by its channel and its sequence number on that channel. So if one thing
+//! in a run changes, the timing of everything else stays the same, and a page needs only the table,
+//! not the generator.
 
 use rand::rngs::Xoshiro128PlusPlus;
 use rand::{Rng, SeedableRng};
 
-/// A stream of numbers: Xoshiro128++ (Blackman and Vigna, "Scrambled linear pseudorandom number
-/// generators", 2021), `next_u32` only.
+/// A random number generator: Xoshiro128++ (Blackman and Vigna, "Scrambled linear pseudorandom
+/// number generators", 2021). Only `next_u32` is used.
 pub struct Stream(Xoshiro128PlusPlus);
 
 impl Stream {
-    /// The stream for a key.
+    /// Creates a generator from a 128-bit key. Callers put a seed or a run's index into the first
+    /// words, and a constant of their own into the last, so that different uses get different
+    /// numbers.
     pub fn new(key: [u32; 4]) -> Stream {
         let mut seed = [0; 16];
         for (bytes, word) in seed.chunks_exact_mut(4).zip(key) {
@@ -27,13 +29,14 @@ impl Stream {
         Stream(generator)
     }
 
-    /// A number below `bound`, each equally likely up to one part in 2³² / `bound`.
+    /// Returns a number below `bound`, each equally likely up to one part in 2³² / `bound`.
     pub fn below(&mut self, bound: u32) -> u32 {
+        // Scales by `bound / 2³²` instead of rejecting, so every call consumes exactly one number.
         let product = u64::from(self.0.next_u32()) * u64::from(bound);
         (product >> 32) as u32
     }
 
-    /// One of these, each equally likely. Draws no number if there is no choice.
+    /// Picks a random item. Draws no number if there is no choice.
     pub fn one_of<T: Copy>(&mut self, all: &[T]) -> Option<T> {
         match all {
             [] | [_] => all.first().copied(),
@@ -42,20 +45,20 @@ impl Stream {
     }
 }
 
-/// How many numbers a seed gives.
+/// The length of a seed's table. It is prime: see [`table_index`].
 pub const NUMBERS: usize = 127;
-/// The largest of them; the smallest is 0.
+/// The largest number in the table; the smallest is 0.
 pub const NUMBER_MAX: u32 = 40;
 
-/// The numbers that a seed gives.
+/// Returns the table of random numbers for a seed.
 pub fn numbers(seed: u32) -> [u8; NUMBERS] {
     let mut stream = Stream::new([seed, 0, 0, 1]);
     std::array::from_fn(|_| stream.below(NUMBER_MAX + 1) as u8)
 }
 
-/// The position of the number for the `nth` use of a pair: a channel from one actor to another, or
-/// an actor and its rule. The factors have no common divisor with the length of the list, so that
-/// neighbours are far apart.
+/// Returns the table index for an occurrence of a pair: a channel from one actor to another, or an
+/// actor and one of its rules. The factors are coprime to the length of the table, so that
+/// neighbors land far apart. `web/player/simulation/timing.js` uses the same formula.
 pub fn place(one: usize, other: usize, nth: usize) -> usize {
     (one * 37 + other * 11 + nth * 53) % NUMBERS
 }

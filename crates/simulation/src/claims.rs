@@ -11,23 +11,23 @@ use protocol::value::{ActorId, LIST_MAX, Value};
 use protocol::visit;
 use std::collections::BTreeSet;
 
-/// What claims can ask about a state.
+/// The parts of a state that claims can observe.
 #[derive(Clone, Debug)]
 pub struct Observation<'a> {
-    /// The registers of each actor, by its number.
+    /// The registers of each actor, indexed by actor.
     pub everyone: Vec<&'a [Value]>,
     /// A bit for each actor that is up.
     pub alive: u64,
-    /// The messages under way, if a claim asks about them.
+    /// The messages in flight, if a claim asks about them.
     pub under_way: Vec<UnderWay>,
 }
 
 impl Observation<'_> {
-    /// What a condition can ask about a world.
+    /// Collects what a condition can observe in a world.
     pub fn of<'a>(world: &'a World, condition: &Condition) -> Observation<'a> {
         let living = (0..).zip(&world.actors).filter(|(_, actor)| actor.alive);
 
-        // A message that waits at its receiver has not arrived for any rule yet.
+        // No rule has seen a queued message yet, so it still counts as in flight.
         let waiting = world.actors.iter().flat_map(|actor| &actor.inbox);
         let asked = visit::asked_of_messages(&condition.body);
         let messages = world
@@ -45,7 +45,7 @@ impl Observation<'_> {
         }
     }
 
-    /// Evaluates expressions of claims in this state.
+    /// Returns a frame that evaluates the expressions of claims in this state.
     pub fn frame<'a>(&'a self, rules: Rules<'a>) -> Frame<'a> {
         Frame {
             everyone: &self.everyone,
@@ -72,7 +72,8 @@ pub const NO_VALUE: &str = "none";
 /// The separator between the values of an outcome.
 pub const BETWEEN_VALUES: &str = " and ";
 
-/// The outcome of a run that ended with these values in the registers that the protocol names.
+/// Formats the outcome of a run from the final values of the outcome register: the distinct values
+/// other than `none`, sorted as text.
 pub fn outcome_of<'v>(rules: Rules<'_>, values: impl Iterator<Item = &'v Value>) -> String {
     let all: BTreeSet<String> = values
         .filter(|value| **value != Value::None)
@@ -86,7 +87,7 @@ pub fn outcome_of<'v>(rules: Rules<'_>, values: impl Iterator<Item = &'v Value>)
     }
 }
 
-/// The outcome of a run that led to `world`. `None` if the protocol declares no outcome.
+/// Returns the outcome of a run that ended in `world`. `None` if the protocol declares none.
 pub fn outcome_in(rules: Rules<'_>, world: &World) -> Option<String> {
     let (role, register) = rules.program.outcome?;
     let actors = rules.cluster.of(role);
@@ -94,17 +95,18 @@ pub fn outcome_in(rules: Rules<'_>, world: &World) -> Option<String> {
     Some(outcome_of(rules, actors.map(value)))
 }
 
-/// Whether a step that changes a value from `before` to `after` is allowed by `never`.
+/// Whether a step invariant allows a value to change from `before` to `after`.
 pub fn keeps(never: Never, before: &Value, after: &Value) -> bool {
     match (never, before, after) {
         (Never::Ends, Value::Truth(before), Value::Truth(after)) => !before || *after,
         (Never::Decreases, Value::Number(before), Value::Number(after)) => before <= after,
+        // A register may always leave `none`: `never changes` means "is written only once".
         (_, before, after) => *before == Value::None || before == after,
     }
 }
 
-/// Whether a step of an actor of a role, from some registers to others, breaks a claim about a
-/// register of that role.
+/// Whether a change to the registers of an actor violates a step invariant about one register of
+/// its role.
 pub fn breaks(claim: &Claim, role: RoleId, before: &[Value], after: &[Value]) -> bool {
     let (Some(never), Some((of, register))) = (claim.never(), claim.register) else {
         return false;
@@ -112,11 +114,11 @@ pub fn breaks(claim: &Claim, role: RoleId, before: &[Value], after: &[Value]) ->
     of == role && !keeps(never, &before[register], &after[register])
 }
 
-/// The members that a claim names, and the value for them.
+/// A binding of a claim's quantified variables, and the claim's value for that binding.
 pub type MemberValue = (Vec<Value>, Computed<Value>);
 
-/// The value of a condition for each member that its claim names. The members are the same in every
-/// state, and in the same order.
+/// Evaluates a condition for each binding of its claim's quantified variables. The bindings are the
+/// same in every state, and come in the same order.
 pub fn values(rules: Rules<'_>, condition: &Condition, seen: &Observation<'_>) -> Vec<MemberValue> {
     let mut found = Vec::new();
     let mut add = |members, value: Result<Value, String>| {
@@ -133,7 +135,7 @@ pub fn values(rules: Rules<'_>, condition: &Condition, seen: &Observation<'_>) -
     found
 }
 
-/// Finds the value of what is inside the first `depth` quantifiers, for each of their members.
+/// Evaluates the expression inside the first `depth` quantifiers, once for each binding.
 fn collect(
     frame: &mut Frame<'_>,
     body: &Expr,
@@ -156,7 +158,8 @@ fn collect(
     }
 }
 
-/// Assigns the values of `all` to locals, in every combination, until there are `locals` of them.
+/// Binds further locals to `members` in every combination until there are `n_locals`, and calls
+/// `visit` for each combination.
 fn go_through(
     frame: &mut Frame<'_>,
     all: &[Value],
@@ -175,16 +178,16 @@ fn go_through(
     }
 }
 
-/// The same for a world.
+/// Like [`evaluate_per_binding`], but for a world.
 pub fn values_in(rules: Rules<'_>, condition: &Condition, world: &World) -> Vec<MemberValue> {
     values(rules, condition, &Observation::of(world, condition))
 }
 
-/// Whether a step from one world to another satisfies a claim that says what never happens.
+/// Whether a step from one world to another satisfies a claim, if that is a step invariant.
 ///
 /// # Errors
 ///
-/// If evaluating the value causes a runtime error.
+/// Fails if evaluating the claim causes a runtime error.
 pub fn keeps_in(rules: Rules<'_>, claim: &Claim, before: &World, after: &World) -> Computed<bool> {
     let Some(never) = claim.never() else {
         return Ok(true);
@@ -200,7 +203,7 @@ pub fn keeps_in(rules: Rules<'_>, claim: &Claim, before: &World, after: &World) 
     Ok(true)
 }
 
-/// The maximum number of values that it takes to evaluate a claim once with this cast.
+/// Returns an upper bound on the number of expressions that one check of a claim evaluates.
 pub fn cost_of(claim: &Claim, cluster: &Cluster) -> u64 {
     let conditions = claim.conditions();
     total(conditions.map(|condition| cost(&condition.body, cluster)))
@@ -222,7 +225,7 @@ fn cost(expr: &Expr, cluster: &Cluster) -> u64 {
     inside.saturating_add(1)
 }
 
-/// The same for the lines of a rule.
+/// Like [`claim_cost`], but for the statements of a rule.
 pub fn cost_of_block(block: &[Statement], cluster: &Cluster) -> u64 {
     total(block.iter().map(|statement| {
         let values = visit::of_statement(statement).into_iter();
@@ -242,13 +245,13 @@ pub fn cost_of_block(block: &[Statement], cluster: &Cluster) -> u64 {
     }))
 }
 
-/// The maximum number of members of a set or a list.
+/// Returns an upper bound on the size of a set or a list.
 fn most_members(domain: &Expr, cluster: &Cluster) -> u64 {
     let any = u64::from(cluster.size()).max(LIST_MAX as u64);
     match domain {
         Expr::Everyone(role) => u64::from(cluster.set(*role).count_ones()),
         Expr::BinaryFunction(BinaryFunction::Range, least, most) => match (&**least, &**most) {
-            // `1 to entries`
+            // A range such as `1 to entries` has as many members as the limit says.
             (Expr::Value(Value::Number(1)), Expr::Limit(limit)) => {
                 u64::try_from(cluster.limits[usize::from(*limit)]).unwrap_or(0)
             }
@@ -258,7 +261,7 @@ fn most_members(domain: &Expr, cluster: &Cluster) -> u64 {
     }
 }
 
-/// The roles whose actors a claim looks at, as bits.
+/// Returns a bit mask of the roles whose actors a claim reads.
 pub fn looks_at(claim: &Claim) -> u64 {
     let mut roles = 0;
     visit::expressions(&claim.condition.body, &mut |expr| match expr {

@@ -6,7 +6,7 @@
 
 use serde::Serialize;
 
-/// A fault from outside the protocol, or its repair.
+/// A fault injected from outside the protocol, or its repair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Fault {
     /// An actor crashes: it loses its inbox and every register that is not durable.
@@ -28,7 +28,7 @@ pub enum Fault {
     Hold,
 }
 
-/// What a fault happens to.
+/// The kind of thing that a fault affects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     /// An actor of the service.
@@ -44,11 +44,12 @@ pub struct Row {
     pub fault: Fault,
     /// Its name in scenes, and the word on its button in `templates/words`.
     pub name: &'static str,
-    /// Other names that authors try, without an `s` at the end.
+    /// Other names that authors try. A final `s` is stripped before the lookup, hence stems such as
+    /// `crashe`.
     pub synonyms: &'static [&'static str],
     /// Its letter in links.
     pub letter: char,
-    /// What it happens to.
+    /// The kind of thing that it affects.
     pub target: Target,
     /// The word in `templates/words` for the sentence that reports it in a run.
     pub sentence: &'static str,
@@ -133,7 +134,7 @@ pub const FAULTS: [Row; 8] = [
 ];
 
 impl Fault {
-    /// Its row of the table.
+    /// Returns this fault's row of the table.
     pub fn row(self) -> &'static Row {
         FAULTS
             .iter()
@@ -141,12 +142,12 @@ impl Fault {
             .expect("every fault has a row")
     }
 
-    /// The fault with this name.
+    /// Looks up a fault by its name in scenes.
     pub fn named(name: &str) -> Option<&'static Row> {
         FAULTS.iter().find(|row| row.name == name)
     }
 
-    /// The fault that an author means by another name.
+    /// Looks up a fault by a synonym, to suggest the right name.
     pub fn meant(word: &str) -> Option<&'static Row> {
         let word = word.trim_end_matches('s');
         FAULTS.iter().find(|row| row.synonyms.contains(&word))

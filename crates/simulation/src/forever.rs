@@ -1,6 +1,7 @@
-//! Finds out whether a run shows that something need not happen: the run repeats itself for ever
-//! without it, or nothing more has to happen after the run. `crates/checker/src/eventually.rs`
-//! searches for such runs, and explains which ones count.
+//! Checks whether a run is a counterexample to an `eventually` claim: a lasso, which ends in a fair
+//! loop without the goal, or a run after which nothing more has to happen.
+//!
+//! `crates/checker/src/eventually.rs` searches for such runs, and defines which ones are fair.
 
 use crate::claims::values_in;
 use crate::timeline::hash_of;
@@ -10,23 +11,23 @@ use protocol::evaluate::{Computed, Message};
 use protocol::program::{Claim, Condition};
 use protocol::value::{ActorId, Value};
 
-/// Something that must not be put off for ever while it is possible.
+/// A step that a fair run cannot postpone forever while it is enabled.
 #[derive(Debug, PartialEq, Eq)]
 enum Duty {
-    /// A message like this one arrives.
+    /// A message with this sender, receiver and content arrives.
     Arrival(ActorId, ActorId, Message),
-    /// An actor does this action, which does not wait for a click.
+    /// An actor performs this action, which does not wait for a click.
     Action(ActorId, usize),
-    /// An actor handles a message that waits.
+    /// An actor handles a queued message.
     Handling(ActorId),
 }
 
-/// If a run can go on for ever without what must eventually happen: the number of steps before
-/// those that repeat, or the number of all steps if nothing more has to happen.
+/// If a run can continue forever without the goal of an `eventually` claim, returns the number of
+/// steps before its loop, or the number of all steps if nothing more has to happen.
 ///
 /// # Errors
 ///
-/// If a rule or the claim causes an error.
+/// Fails if a rule or the claim causes a runtime error.
 pub fn goes_on_without(
     claim: &Claim,
     rules: Rules<'_>,
@@ -35,6 +36,7 @@ pub fn goes_on_without(
 ) -> Computed<Option<usize>> {
     let worlds = worlds(rules, opening, steps.iter().copied())?;
 
+    // Try the shortest loop first.
     for from in (0..steps.len()).rev() {
         if is_fair_loop(rules, &worlds[from..], &steps[from..])?
             && missing(claim, rules, &worlds, from)?.is_some()
@@ -43,14 +45,14 @@ pub fn goes_on_without(
         }
     }
 
-    // Or nothing more has to happen.
+    // There is no loop, but a run may also stop where it has no obligations.
     let ends = duties(rules, &worlds[steps.len()])?.is_empty()
         && missing(claim, rules, &worlds, steps.len())?.is_some();
     Ok(ends.then_some(steps.len()))
 }
 
-/// The members that a claim names and for which it does not happen in a run that repeats itself
-/// after its first steps, or ends.
+/// Returns the binding of the claim's quantified variables for which the goal is never reached, in
+/// a run that loops from step `loop_start` on or stops there.
 pub fn missing_for(
     claim: &Claim,
     rules: Rules<'_>,
@@ -65,7 +67,7 @@ pub fn missing_for(
     Some(values.swap_remove(nth).0)
 }
 
-/// The world before the first step, and after each one.
+/// Returns the world before the first step, and the world after each step.
 fn worlds(
     rules: Rules<'_>,
     opening: &World,
@@ -82,9 +84,9 @@ fn worlds(
     Ok(worlds)
 }
 
-/// Whether the last of these worlds is like the first one, and each duty is done on the way or is
-/// not possible somewhere. Faults stop at some point, and first values are chosen only once, so
-/// neither can be repeated for ever.
+/// Whether the steps lead back to the first world, and every obligation is either met or disabled
+/// somewhere along the way. Faults stop eventually and initial values are chosen only once, so a
+/// loop can contain neither.
 fn is_fair_loop(rules: Rules<'_>, worlds: &[World], steps: &[Step]) -> Computed<bool> {
     if steps.iter().any(|step| is_once(rules, *step))
         || !are_alike(rules, &worlds[0], &worlds[steps.len()])
@@ -92,6 +94,8 @@ fn is_fair_loop(rules: Rules<'_>, worlds: &[World], steps: &[Step]) -> Computed<
         return Ok(false);
     }
 
+    // Weak fairness: an obligation stays unmet only if it is enabled in every world of the loop.
+    // Strong fairness: one that is enabled in any world has to be met.
     let mut owed = duties(rules, &worlds[0])?;
     let mut fair = Vec::new();
     let mut all_done = Vec::new();
@@ -107,7 +111,7 @@ fn is_fair_loop(rules: Rules<'_>, worlds: &[World], steps: &[Step]) -> Computed<
     Ok(owed.is_empty() && fair.iter().all(|duty| all_done.contains(duty)))
 }
 
-/// Whether a step cannot be repeated for ever.
+/// Whether a step cannot be repeated forever.
 fn is_once(rules: Rules<'_>, step: Step) -> bool {
     match step {
         Step::Actor(..) => true,
@@ -116,13 +120,13 @@ fn is_once(rules: Rules<'_>, step: Step) -> bool {
     }
 }
 
-/// Whether nothing tells two worlds apart but what has happened before.
+/// Whether two worlds are in the same state, ignoring counters and message ids.
 fn are_alike(rules: Rules<'_>, one: &World, other: &World) -> bool {
     let keeps_order = rules.program.keeps_order();
     hash_of(one, keeps_order) == hash_of(other, keeps_order)
 }
 
-/// Everything that must not be put off for ever, and would change something.
+/// Returns the obligations that are enabled in a world and would change its state.
 fn duties(rules: Rules<'_>, world: &World) -> Computed<Vec<Duty>> {
     let mut all = Vec::new();
     for step in next_steps(rules, world)? {
@@ -139,7 +143,7 @@ fn duties(rules: Rules<'_>, world: &World) -> Computed<Vec<Duty>> {
     Ok(all)
 }
 
-/// Everything that can happen without a fault.
+/// Returns all enabled steps other than faults.
 fn next_steps(rules: Rules<'_>, world: &World) -> Computed<Vec<Step>> {
     let mut steps = Vec::new();
 
@@ -171,7 +175,8 @@ fn next_steps(rules: Rules<'_>, world: &World) -> Computed<Vec<Step>> {
     Ok(steps)
 }
 
-/// Whether something must be done even if it is possible only again and again.
+/// Whether an obligation is strongly fair: it must be met even if it is enabled only
+/// intermittently.
 fn is_strong(rules: Rules<'_>, duty: &Duty) -> bool {
     let Duty::Action(actor, rule) = duty else {
         return false;
@@ -179,7 +184,7 @@ fn is_strong(rules: Rules<'_>, duty: &Duty) -> bool {
     rules.role(*actor).rules[*rule].is_fair()
 }
 
-/// What a step does that must not be put off for ever.
+/// Returns the obligation that a step meets, if any.
 fn duty(rules: Rules<'_>, world: &World, step: Step) -> Option<Duty> {
     match step {
         Step::Deliver(id) => {
@@ -197,9 +202,9 @@ fn duty(rules: Rules<'_>, world: &World, step: Step) -> Option<Duty> {
     }
 }
 
-/// The position, among the members that the claim names, of one for which what must eventually
-/// happen is missing from a world in which it is asked for until the end, and in all worlds since
-/// `from`. If it must last, one such world is enough.
+/// Returns the index of a binding whose goal is demanded at some point, stays false from there on,
+/// and is false throughout the loop. If the goal must last (`eventually always`), it is enough that
+/// it is false in one world of the loop.
 fn missing(
     claim: &Claim,
     rules: Rules<'_>,
@@ -219,6 +224,7 @@ fn missing(
         ever.resize(goals.len(), !claim.lasts);
 
         for (nth, is_there) in goals.iter().enumerate() {
+            // Without a `when` condition, the goal is demanded once, at the start.
             let is_asked = asked.as_ref().map_or(at == 0, |asked| asked[nth]);
             if claim.lasts {
                 waits[nth] |= is_asked;
@@ -234,7 +240,7 @@ fn missing(
     Ok(all.position(|(waits, ever)| waits && ever))
 }
 
-/// Whether a condition holds, for each member that it names.
+/// Returns whether a condition holds, for each binding of its quantified variables.
 fn values(rules: Rules<'_>, condition: &Condition, world: &World) -> Computed<Vec<bool>> {
     values_in(rules, condition, world)
         .into_iter()

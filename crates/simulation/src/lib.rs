@@ -1,6 +1,7 @@
-//! Runs programs: a world of actors, the one function that changes it, time and chance.
+//! Simulates a protocol: a world of actors, the one function that changes it, a clock and seeded
+//! randomness.
 //!
-//! Nothing here is about a particular protocol: its program defines what a world does. This module
+//! Nothing here is specific to one protocol: the program defines how a world behaves. This crate
 //! plays one run at a time, for a reader; the model checker searches all runs.
 
 pub mod beginnings;

@@ -1,7 +1,7 @@
-//! Finds out whether a run has ended only because its protocol has a limit.
+//! Detects that a run has ended only because it reached one of its protocol's limits.
 //!
-//! Limits such as `terms` or `tries` let searches end. A reader would blame the protocol for the
-//! end of a run, so pages say what caused it. `web/player/simulation/limit.js` does the same.
+//! Limits such as `terms` or `tries` keep searches finite. A reader would blame the protocol for
+//! the end of the run, so pages name the limit. `web/player/simulation/limit.js` does the same.
 
 use crate::settle::Drive;
 use crate::timeline::{Stage, Timeline};
@@ -10,8 +10,8 @@ use protocol::cluster::Cluster;
 use protocol::program::Trigger;
 use protocol::value::ActorId;
 
-/// The position of the limit that keeps a run from continuing, once it has come to rest or repeats
-/// itself. `None` if the run would end without limits, too.
+/// Returns the index of the limit that stops a run which has come to rest or repeats itself. `None`
+/// if the run would also end without limits.
 pub fn reached(stage: Stage<'_>, run: &Timeline) -> Option<usize> {
     // Where readers deliver messages, a run rests only because it waits for them.
     if stage.drive.is_network() {
@@ -37,6 +37,8 @@ pub fn reached(stage: Stage<'_>, run: &Timeline) -> Option<usize> {
         return None;
     }
 
+    // Raise the limits one after another, keeping the earlier ones raised, and blame the one that
+    // lets an actor continue. The `+ 1` also raises a limit of 0.
     let mut raised = rules.cluster.clone();
     (0..raised.limits.len()).find(|limit| {
         raised.limits[*limit] = raised.limits[*limit].saturating_mul(2).saturating_add(1);
@@ -44,7 +46,7 @@ pub fn reached(stage: Stage<'_>, run: &Timeline) -> Option<usize> {
     })
 }
 
-/// Whether all actors of the service are down. Then that is why nothing happens, and not a limit.
+/// Whether all actors of the service are down. If so, that is why nothing happens, not a limit.
 fn has_all_crashed(rules: Rules<'_>, run: &Timeline) -> bool {
     let mut service = rules
         .cluster
@@ -54,8 +56,8 @@ fn has_all_crashed(rules: Rules<'_>, run: &Timeline) -> bool {
     service.peek().is_some() && service.all(|actor| !run.world.actors[actor].alive)
 }
 
-/// Whether nothing happens to an actor any more. If the run repeats itself, an actor that could do
-/// something would do it in each repetition.
+/// Whether an actor takes no further steps. If the run repeats itself, an actor that could act
+/// would do so in every cycle.
 fn is_idle(run: &Timeline, actor: ActorId) -> bool {
     let Some(from) = run.repeats_from else {
         return true;

@@ -1,4 +1,17 @@
-//! Plays runs without a clock, move by move, and writes them as numbers.
+//! Replays untimed runs move by move, and encodes them as numbers for the cache of search results.
+//!
+//! A move is encoded as `operand * 6 + kind`:
+//!
+//! - Kind 0 is about a message. The operand is `fate * 65,536 + index`, where the index is the
+//!   message's position among those in flight. Fate 0 delivers it, 1 delivers it and leaves a copy
+//!   in flight, and 2 loses it.
+//! - Kind 1 is an action. The operand is `argument * 65,536 + actor * 256 + rule`: one byte each
+//!   for the rule index and the actor, and the index of the argument above them.
+//! - Kinds 2 to 5 are a crash, a restart, both at once, and the handling of a queued message. The
+//!   operand is the actor.
+//!
+//! Indices refer to the world before the move, so encoding and decoding both replay the run. The
+//! numbers are stored in `.checks` files, so the format must not change.
 
 use crate::fault::Fault;
 use crate::settle::{ARRIVALS_MAX, Drive, is_immediate, settle};
@@ -6,7 +19,7 @@ use crate::world::{Envelope, Rules, Step, World, is_queued};
 use protocol::evaluate::{Choice, Computed, Message, RuntimeError};
 use protocol::value::{ActorId, Value};
 
-/// One step of a run as a search sees it.
+/// One transition of a run, as the model checker sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Move {
     /// A message arrives and is handled.
@@ -17,13 +30,13 @@ pub enum Move {
         to: ActorId,
         /// The message.
         message: Message,
-        /// Whether it stays in flight to arrive again.
+        /// Whether a copy stays in flight and can arrive again.
         again: bool,
-        /// How many messages before it on its channel get lost at that moment. Always 0 unless
+        /// How many earlier messages on its channel are lost at that moment. Always 0 unless
         /// channels keep order.
         past: usize,
     },
-    /// A message gets lost. This is a move only where a claim asks what is under way.
+    /// A message gets lost. This is a move only where a claim observes the messages in flight.
     Lose {
         /// The sender.
         from: ActorId,
@@ -31,13 +44,13 @@ pub enum Move {
         to: ActorId,
         /// The message.
         message: Message,
-        /// How many messages are before it on its channel. Always 0 unless channels keep order.
+        /// How many messages are ahead of it on its channel. Always 0 unless channels keep order.
         past: usize,
     },
     /// An actor handles the message that has waited longest.
     Handle(ActorId),
-    /// An actor performs an action: the rules that run, beginning with the one that was chosen, and
-    /// its parameter, if it has one.
+    /// An actor performs an action: the indices of the rules that run, starting with the chosen
+    /// one, and its argument, if any.
     Act(ActorId, Vec<u8>, Option<Value>),
     /// An actor crashes.
     Crash(ActorId),
@@ -47,7 +60,7 @@ pub enum Move {
     CrashAndRestart(ActorId),
 }
 
-/// A move that cannot be made.
+/// The error for a move that cannot be made in the current world.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Impossible;
 
@@ -58,7 +71,7 @@ impl From<RuntimeError> for Impossible {
 }
 
 impl Move {
-    /// The actor that it happens to.
+    /// Returns the actor that makes the move or, for a message, its receiver.
     fn actor(&self) -> ActorId {
         match self {
             Move::Receive { to, .. } | Move::Lose { to, .. } => *to,
@@ -70,8 +83,7 @@ impl Move {
         }
     }
 
-    /// The message in flight that it is about. Where channels keep order, `past` others are before
-    /// it on its channel.
+    /// Finds the message in flight that this move delivers or loses.
     fn envelope<'w>(&self, rules: Rules<'_>, world: &'w World) -> Option<&'w Envelope> {
         let (Move::Receive {
             from,
@@ -104,8 +116,8 @@ impl Move {
         }
     }
 
-    /// The steps that it consists of, without those that follow by themselves. `None` if it cannot
-    /// be made.
+    /// Returns the steps of this move, without those that follow automatically. `None` if the move
+    /// is impossible.
     fn steps(&self, rules: Rules<'_>, world: &World) -> Option<Vec<Step>> {
         Some(match self {
             Move::Receive {
@@ -155,7 +167,7 @@ impl Move {
     }
 }
 
-/// The messages on the same channel that were sent before this one.
+/// Returns the messages in flight that were sent earlier on the same channel.
 pub fn before<'w>(
     rules: Rules<'w>,
     world: &'w World,
@@ -167,11 +179,11 @@ pub fn before<'w>(
     world.flying.iter().filter(is_before)
 }
 
-/// Plays moves in a world, one after another, and returns the steps that they consist of.
+/// Applies moves to a world in order, and returns the steps that they consist of.
 ///
 /// # Errors
 ///
-/// If a step cannot happen, with the position of its move.
+/// Returns the index of the first move that is impossible.
 pub fn replay(
     rules: Rules<'_>,
     world: &mut World,
@@ -185,11 +197,11 @@ pub fn replay(
     Ok(all)
 }
 
-/// Plays one move, and returns the steps that it consists of.
+/// Applies one move, and returns the steps that it consists of.
 ///
 /// # Errors
 ///
-/// If one of them cannot happen.
+/// Fails if one of them is impossible.
 pub fn steps(
     rules: Rules<'_>,
     world: &mut World,
@@ -199,7 +211,7 @@ pub fn steps(
     let first = one.steps(rules, world).ok_or(Impossible)?;
     let mut all = take(rules, world, drive, one.actor(), first)?.ok_or(Impossible)?;
 
-    // Messages that do not wait for a reader arrive at once, in the order of sending.
+    // Messages that do not wait for a reader arrive instantly, in the order of sending.
     for _ in 0..ARRIVALS_MAX {
         let is_at_once = |flying: &&Envelope| drive.is_at_once(flying.message.name);
         let Some(next) = world.flying.iter().find(is_at_once) else {
@@ -212,8 +224,8 @@ pub fn steps(
     Ok(all)
 }
 
-/// Takes these steps of an actor, and then those that it takes by itself. Returns all of them, or
-/// `None` if one of the first is impossible.
+/// Applies steps of an actor, and then those that it takes automatically. Returns all of them, or
+/// `None` if one of the given steps is impossible.
 pub(crate) fn take(
     rules: Rules<'_>,
     world: &mut World,
@@ -231,7 +243,7 @@ pub(crate) fn take(
         }
     }
 
-    // An actor waits until all its first values have been chosen.
+    // An actor does not start until all its initial values have been chosen.
     if drive.is_automatic() && world.actors[actor].open.is_empty() {
         let next = |world: &World| world.next(rules, actor, is_immediate);
         settle(rules, actor, world, next, |world, next| {
@@ -243,7 +255,7 @@ pub(crate) fn take(
     Ok(Some(steps))
 }
 
-/// An action with this parameter. `None` if that cannot be chosen.
+/// Finds the choice that runs a rule with this argument. `None` if the rule does not offer it.
 fn choice(
     rules: Rules<'_>,
     world: &World,
@@ -257,8 +269,10 @@ fn choice(
     Some(Choice { rule, nth })
 }
 
-/// The same run, in which messages stay in flight only if they do arrive again.
+/// Returns the same run, but with duplicates only of those messages that do arrive again. Falls
+/// back to the original run if that cannot be replayed.
 pub fn with_few_copies(rules: Rules<'_>, start: &World, drive: Drive, moves: &[Move]) -> Vec<Move> {
+    // Start without any duplicates, and restore one whenever the replay misses a message.
     let mut fewer = moves.to_vec();
     for one in &mut fewer {
         if let Move::Receive { again, .. } = one {
@@ -275,7 +289,7 @@ pub fn with_few_copies(rules: Rules<'_>, start: &World, drive: Drive, moves: &[M
             return moves.to_vec();
         };
 
-        // The message has arrived before, and did not stay in flight.
+        // The missing message was delivered earlier, so that delivery has to leave a copy.
         let earlier = before.iter_mut().rev().find_map(|one| match one {
             Move::Receive {
                 from: a,
@@ -295,14 +309,13 @@ pub fn with_few_copies(rules: Rules<'_>, start: &World, drive: Drive, moves: &[M
     fewer
 }
 
-/// Added to the position of a message that stays in flight; twice this, to that of a lost one.
+/// The factor of a message's fate in the operand, and so the limit for its index.
 const AGAIN: u32 = 1 << 16;
 /// The number of kinds of moves.
 const KINDS: u32 = 6;
 
-/// Writes moves as numbers: for a message, its position among those in flight and whether it stays
-/// there; for an action, the actor, the rule and the position of its parameter; otherwise, the
-/// actor. `None` if the moves cannot be played.
+/// Encodes moves in the format described at the top of this module. Returns `None` if they cannot
+/// be replayed from `start`.
 pub fn written(rules: Rules<'_>, start: &World, drive: Drive, moves: &[Move]) -> Option<Vec<u32>> {
     let mut world = start.clone();
     let mut numbers = Vec::new();
@@ -341,7 +354,8 @@ pub fn written(rules: Rules<'_>, start: &World, drive: Drive, moves: &[Move]) ->
     Some(numbers)
 }
 
-/// Reads the moves that [`written`] wrote. `None` if the numbers are not a run from this start.
+/// Decodes the output of [`encode_moves`]. Returns `None` if the numbers are not a run from
+/// `start`.
 pub fn read(rules: Rules<'_>, start: &World, drive: Drive, numbers: &[u32]) -> Option<Vec<Move>> {
     let mut world = start.clone();
     let mut moves = Vec::new();
@@ -354,7 +368,7 @@ pub fn read(rules: Rules<'_>, start: &World, drive: Drive, numbers: &[u32]) -> O
     Some(moves)
 }
 
-/// The move of this kind, by its number among them.
+/// Decodes one move. The numbers come from a file, so every index is checked against `world`.
 fn read_one(rules: Rules<'_>, world: &World, which: u32, kind: u32) -> Option<Move> {
     let actor = |number: u32| {
         let number = u8::try_from(number).ok()?;
@@ -362,6 +376,7 @@ fn read_one(rules: Rules<'_>, world: &World, which: u32, kind: u32) -> Option<Mo
     };
 
     Some(match kind {
+        // A message: `fate * 65,536 + index`.
         0 => {
             let envelope = world.flying.get((which % AGAIN) as usize)?;
             let past = if rules.program.keeps_order() {
@@ -391,6 +406,7 @@ fn read_one(rules: Rules<'_>, world: &World, which: u32, kind: u32) -> Option<Mo
             }
         }
 
+        // An action: `argument * 65,536 + actor * 256 + rule`.
         1 => {
             let actor = actor(which / 256 % 256)?;
             let rule = u8::try_from(which % 256).ok()?;
@@ -401,6 +417,7 @@ fn read_one(rules: Rules<'_>, world: &World, which: u32, kind: u32) -> Option<Mo
             Move::Act(actor, vec![rule], chosen)
         }
 
+        // For the remaining kinds, the operand is the actor.
         2 => Move::Crash(actor(which)?),
         3 => Move::Restart(actor(which)?),
         4 => Move::CrashAndRestart(actor(which)?),

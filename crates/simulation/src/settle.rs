@@ -7,21 +7,21 @@ use protocol::program::{MessageId, Trigger};
 use protocol::value::ActorId;
 use serde::Serialize;
 
-/// How many rules an actor may run at one moment before this counts as never resting.
+/// The maximum number of rules that an actor may run at one instant. More count as an endless loop.
 pub const ACTS_MAX: usize = 100;
 
-/// What is wrong with an actor that runs more, after its role.
+/// The error message for an actor that exceeds [`ACTS_MAX`]; it follows the name of the role.
 pub const RESTLESS: &str = "never stops acting";
 
-/// What makes actors act when they can.
+/// Determines when enabled actors act.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Drive {
     /// They act one at a time, in any order.
     Step,
     /// Each acts as soon as it can.
     Auto,
-    /// Each acts as soon as it can, and time stands still. The messages in this set, by their
-    /// numbers, wait until a reader delivers them, one at a time; all others arrive at once.
+    /// Each acts as soon as it can, and time stands still. Messages whose bit is set in this mask
+    /// wait until a reader delivers them, one at a time; all others arrive instantly.
     Network(u64),
 }
 
@@ -36,13 +36,13 @@ impl Drive {
         matches!(self, Drive::Network(_))
     }
 
-    /// Whether a message arrives at once, because readers decide only about others.
+    /// Whether a message arrives instantly, because readers deliver only other kinds.
     pub fn is_at_once(self, message: MessageId) -> bool {
         matches!(self, Drive::Network(waits) if waits >> message.0 & 1 == 0)
     }
 }
 
-/// How many messages may arrive at once before we give up: they would never end.
+/// The maximum number of instant deliveries after one step. More count as an endless loop.
 pub const ARRIVALS_MAX: usize = 1_000;
 
 /// Whether an action waits neither for a click nor for time.
@@ -57,12 +57,12 @@ pub fn is_immediate(trigger: &Trigger) -> bool {
     )
 }
 
-/// Lets `actor` act until `next` finds nothing more that it does without waiting; `act` performs
-/// what `next` has found.
+/// Lets `actor` act until nothing is left that it does without waiting. `find_next` finds the next
+/// such activity, and `perform` carries it out.
 ///
 /// # Errors
 ///
-/// If a rule causes a runtime error, or the actor never rests.
+/// Fails if a rule causes a runtime error, or the actor never stops.
 pub fn settle<W, N>(
     rules: Rules<'_>,
     actor: ActorId,

@@ -1,7 +1,8 @@
-//! Turns a seed and clicks with their times into a run: what happens, and when.
+//! Turns a seed and timed clicks into a run: a discrete-event simulation of what happens, and when.
 //!
-//! There is one queue, ordered by time in whole milliseconds and then by sequence. Every run is
-//! played by this code, however far: the state is a function of run and time.
+//! There is one event queue, ordered by time in whole milliseconds and then by sequence number.
+//! Every run is played by this code, however far, so the state is a function of the run and the
+//! time.
 
 use crate::fault::Fault;
 use crate::settle::{ARRIVALS_MAX, Drive, is_immediate, settle};
@@ -16,83 +17,82 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 /// The maximum length of a run, in milliseconds.
 pub const RUN_MS_MAX: u32 = 600_000;
-/// The minimum time that a message travels while a story is told, in milliseconds. The page draws a
-/// message that takes longer as one that waits half-way.
+/// The minimum latency of a message during a story, in milliseconds. The page draws a slower
+/// message as waiting half-way.
 pub const TRAVEL_MS: u32 = 1_100;
 /// The maximum number of events in a run.
 pub const EVENTS_MAX: usize = 5_000;
 /// The maximum number of messages in a run.
 pub const MESSAGES_MAX: usize = 50_000;
 
-/// A story, told in beats: in each of them, a reader reads one sentence and sees it happen.
+/// The schedule of a story. In each of its beats, a reader reads one sentence and sees it happen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoryTimes {
     /// The actions and faults, in order.
     pub clicks: Vec<Click>,
-    /// How long messages travel, in milliseconds, by sender, receiver and number on that channel.
-    /// All other messages never arrive while the story is told.
+    /// Message latencies in milliseconds, by sender, receiver and sequence number. Other messages
+    /// do not arrive during the story.
     pub latencies: BTreeMap<(ActorId, ActorId, u32), u32>,
     /// When each beat ends, in milliseconds.
     pub ends: Vec<u32>,
 }
 
-/// Something that a reader does.
+/// An input from a reader, with its time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Click {
     /// The time, in milliseconds.
     pub at: u32,
-    /// What it does.
+    /// The effect of the click.
     pub act: Act,
 }
 
-/// What a click does.
+/// The effect of a click.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Act {
-    /// The actor does what it can do now.
+    /// The actor does the next thing that it can do.
     Act(ActorId),
     /// The actor performs this action of its role, even if another one would come first.
     Do(ActorId, Choice),
     /// A fault happens to the actor.
     Actor(Fault, ActorId),
-    /// A fault happens to a message in flight: its sender, its receiver, and its number on that
-    /// channel.
+    /// A fault happens to the message in flight with this sender, receiver and sequence number.
     Message(Fault, ActorId, ActorId, u32),
-    /// The reader delivers a message: its sender, its receiver, and its number on that channel.
+    /// The reader delivers the message with this sender, receiver and sequence number.
     Deliver(ActorId, ActorId, u32),
     /// The reader leaves the story: actors act by themselves again, and messages in flight arrive
     /// soon. A page may have two stories; the number says which.
     Leave(u8),
 }
 
-/// What all runs of a scene have in common.
+/// The settings that all runs of a scene share.
 #[derive(Clone, Copy, Debug)]
 pub struct Stage<'a> {
     /// The protocol and the cast.
     pub rules: Rules<'a>,
-    /// What makes actors act.
+    /// Whether actors wait for clicks or act by themselves.
     pub drive: Drive,
     /// The world in which the scene opens.
     pub opening: &'a World,
-    /// How long messages travel and actions wait.
+    /// The source of latencies and timer durations.
     pub timing: &'a Timing,
-    /// Whether actions that wait for time can happen. Before a scene opens they cannot, so that
-    /// readers see them happen.
+    /// Whether timed actions can happen. They are disabled before a scene opens, so that readers
+    /// get to see them.
     pub has_waits: bool,
     /// The story with which the run begins, until the reader leaves it.
     pub told: Option<&'a StoryTimes>,
-    /// Whether chance chooses the first values of registers that may begin with any of several. In
-    /// the first run of a scene, each begins with the first of them, as in the picture.
+    /// Whether registers with several possible initial values get a random one. In the first run of
+    /// a scene, each gets the first value, as in the picture.
     pub is_varied: bool,
 }
 
-/// Something that happened in a run.
+/// A step of a run, with its time and outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     /// The time, in milliseconds.
     pub at: u32,
     /// The step.
     pub step: Step,
-    /// Its effect.
+    /// Its outcome.
     pub happened: Happened,
 }
 
@@ -109,21 +109,21 @@ pub struct Timeline {
     pub flights: BTreeMap<EnvelopeId, (u32, u32)>,
     /// For each channel that keeps order, when the last message that was sent on it arrives.
     latest: BTreeMap<Channel, u32>,
-    /// The positions of the clicks that had no effect.
+    /// The indices of the clicks that had no effect.
     pub idle: Vec<usize>,
     queue: Queue,
-    /// For each wait, the position of its end in the queue, and when it began.
+    /// For each running timer, its key in the queue and the time at which it started.
     waits: Waits<((u32, u32), u32)>,
-    /// For each state since the last click, by its hash, when it was first reached.
+    /// When each state since the last click was first reached, by its hash.
     seen: BTreeMap<u64, u32>,
-    /// If the run has returned to an earlier state, so that it would repeat itself for ever: when
-    /// it was in that state before, in milliseconds.
+    /// If the run has returned to an earlier state and would repeat itself forever, the time of
+    /// that earlier state in milliseconds.
     pub repeats_from: Option<u32>,
-    /// Whether a story is being told: then actors do not act by themselves.
+    /// Whether a story is playing. If so, actors do not act by themselves.
     is_told: bool,
 }
 
-/// What happens next, ordered by time in milliseconds and then by sequence number.
+/// Pending events, ordered by time in milliseconds and then by sequence number.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Queue {
     all: BTreeMap<(u32, u32), Due>,
@@ -131,7 +131,7 @@ struct Queue {
 }
 
 impl Queue {
-    /// Adds an entry, and returns its position.
+    /// Adds an event, and returns its key.
     fn add(&mut self, at: u32, due: Due) -> (u32, u32) {
         let key = (at, self.sequence);
         self.sequence += 1;
@@ -146,12 +146,12 @@ enum Due {
     Waited(ActorId, usize),
 }
 
-/// How far a run is played.
+/// The point up to which a run is played.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Until {
     /// Up to and including this time, in milliseconds.
     Time(u32),
-    /// Until no message is in flight and no actor waits for time.
+    /// Until no message is in flight and no timer is running.
     Rest,
 }
 
@@ -159,7 +159,7 @@ pub enum Until {
 ///
 /// # Errors
 ///
-/// If a rule causes a runtime error, or the run exceeds its limits.
+/// Fails if a rule causes a runtime error, or the run exceeds its limits.
 pub fn play(stage: Stage<'_>, clicks: &[Click], until: Until) -> Computed<Timeline> {
     let mut timeline = Timeline::open(stage)?;
     timeline.play(stage, clicks, until)?;
@@ -167,7 +167,7 @@ pub fn play(stage: Stage<'_>, clicks: &[Click], until: Until) -> Computed<Timeli
 }
 
 impl Timeline {
-    /// Opens a run, before any click.
+    /// Starts a run at time 0, before any click.
     pub fn open(stage: Stage<'_>) -> Computed<Timeline> {
         let mut timeline = Timeline {
             now: 0,
@@ -196,7 +196,7 @@ impl Timeline {
         Ok(timeline)
     }
 
-    /// Lets chance choose the first values that are still open for an actor.
+    /// Picks an actor's open initial values at random, if the run is configured that way.
     fn begin(&mut self, stage: Stage<'_>, actor: ActorId) -> Computed<()> {
         if !stage.is_varied || self.is_told {
             return Ok(());
@@ -212,9 +212,11 @@ impl Timeline {
         Ok(())
     }
 
-    /// Plays the clicks of a run that has just opened, beginning with those of its story, and
-    /// continues from there. After an error, the timeline holds everything that happened before it.
+    /// Plays the story's clicks and then the given ones on a run that has just started, and
+    /// continues after the last. After an error, the timeline holds everything that happened before
+    /// it.
     pub fn play(&mut self, stage: Stage<'_>, clicks: &[Click], until: Until) -> Computed<()> {
+        // The reader's first click cuts the story short.
         let leaves = clicks.first().map_or(RUN_MS_MAX, |click| click.at);
         let story = stage.told.map_or(&[][..], |told| told.before(leaves));
 
@@ -232,12 +234,13 @@ impl Timeline {
         self.run_out(stage, until)
     }
 
-    /// Continues up to the next click.
+    /// Processes pending events. Does not look for cycles, because a later click may break them.
     pub fn run(&mut self, stage: Stage<'_>, until: Until) -> Computed<()> {
         self.go_on(stage, until, false)
     }
 
-    /// Continues after the last click, and stops if the run has returned to an earlier state.
+    /// Processes pending events after the last click, and stops if the run returns to an earlier
+    /// state.
     pub fn run_out(&mut self, stage: Stage<'_>, until: Until) -> Computed<()> {
         self.seen.clear();
         self.go_on(stage, until, true)
@@ -275,7 +278,7 @@ impl Timeline {
         Ok(())
     }
 
-    /// Reports a run that would exceed a limit if it continued at this time.
+    /// Fails if continuing the run at this time would exceed one of its limits.
     fn check_length(&self, at: u32) -> Computed<()> {
         let past = if at > RUN_MS_MAX {
             format!("{} s", RUN_MS_MAX / 1000)
@@ -293,11 +296,12 @@ impl Timeline {
         })
     }
 
-    /// The time since the last click at which the state was the same as now, if an actor waits for
-    /// time, and if all current waits began and all messages in flight were sent after that. What a
-    /// rule does depends only on its actor's registers and on the message, so from here on nothing
-    /// new happens, except that it may take a different time.
+    /// Returns the earlier time since the last click at which the state was the same as now,
+    /// provided that all running timers started and all messages in flight were sent after it. A
+    /// rule depends only on its actor's registers and on the message, so from here on the run
+    /// repeats itself, except for its timing.
     fn was_here_at(&mut self, stage: Stage<'_>) -> Option<u32> {
+        // Only runs with a running timer are checked for cycles.
         self.waits.all().next()?;
 
         let now = self.events.last().map_or(0, |event| event.at);
@@ -310,12 +314,12 @@ impl Timeline {
         is_new.then_some(first)
     }
 
-    /// Whether no message is in flight and no actor waits for time.
+    /// Whether no message is in flight and no timer is running.
     pub fn is_at_rest(&self) -> bool {
         self.queue.all.is_empty()
     }
 
-    /// Performs a click; returns `false` if it has no effect.
+    /// Applies a click. Returns `false` if it has no effect.
     pub fn click(&mut self, stage: Stage<'_>, act: Act) -> Computed<bool> {
         let step = match act {
             Act::Actor(fault, actor) => Some(Step::Actor(fault, actor)),
@@ -338,14 +342,14 @@ impl Timeline {
         }
     }
 
-    /// Leaves the story. Messages in flight arrive soon, and nothing jumps: a message that the page
-    /// has drawn half-way continues from there.
+    /// Leaves the story. Messages in flight arrive soon, without a jump in the picture: one that
+    /// the page has drawn half-way continues from there.
     fn leave(&mut self, stage: Stage<'_>) -> Computed<bool> {
         if !std::mem::replace(&mut self.is_told, false) {
             return Ok(false);
         }
 
-        // While a story is told, only messages are in the queue.
+        // During a story the queue holds only arrivals, so clearing it loses no timers.
         self.queue.all.clear();
         self.latest.clear();
         if stage.drive.is_network() {
@@ -363,7 +367,7 @@ impl Timeline {
         Ok(true)
     }
 
-    /// Changes when the messages in flight arrive: soon, but not before a reader has seen them.
+    /// Reschedules the messages in flight to arrive soon, but not before a reader has seen them.
     fn arrive_soon(&mut self, rules: Rules<'_>) {
         for envelope in self.world.flying.iter().filter(|one| !one.is_held) {
             let (left, planned) = self.flights[&envelope.id];
@@ -381,14 +385,14 @@ impl Timeline {
         }
     }
 
-    /// The `nth` message on a channel, if it is in flight.
+    /// Finds the message with this sender, receiver and sequence number, if it is in flight.
     fn under_way(&self, from: ActorId, to: ActorId, nth: u32) -> Option<EnvelopeId> {
         let is_it = |flying: &&Envelope| (flying.from, flying.to, flying.nth) == (from, to, nth);
         self.world.flying.iter().find(is_it).map(|flying| flying.id)
     }
 
-    /// What an actor would do if it were clicked now. With [`Drive::Step`], a click can also start
-    /// an action that waits for time, once no message from or to the actor is in flight.
+    /// Returns what an actor would do if it were clicked now. With [`Drive::Step`], a click can
+    /// also start a timed action, once no message from or to the actor is in flight.
     pub fn could(&self, stage: Stage<'_>, actor: ActorId) -> Computed<Option<Next>> {
         let concerns = |envelope: &Envelope| envelope.from == actor || envelope.to == actor;
         let inboxes = self.world.actors.iter().flat_map(|actor| &actor.inbox);
@@ -399,7 +403,7 @@ impl Timeline {
         })
     }
 
-    /// Everything that a reader can choose from by clicking an actor now.
+    /// Returns the options that a reader has when clicking an actor now.
     pub fn offers(&self, stage: Stage<'_>, actor: ActorId) -> Computed<Vec<Act>> {
         let next = self.could(stage, actor)?;
         let all = self.world.offers(stage.rules, actor, next)?;
@@ -417,8 +421,8 @@ impl Timeline {
             .collect())
     }
 
-    /// The action with which an actor's `nth` wait for it ends. If it has a parameter, chance
-    /// chooses it.
+    /// Returns the action that runs when a timer fires. If the action has a parameter, its argument
+    /// is picked at random.
     fn by_chance(
         &self,
         stage: Stage<'_>,
@@ -438,8 +442,7 @@ impl Timeline {
         Ok(all.get(chosen).copied().unwrap_or(Choice::only(rule)))
     }
 
-    /// Applies a step and everything that immediately follows from it; returns `false` if the step
-    /// is impossible.
+    /// Applies a step and its immediate consequences. Returns `false` if the step is impossible.
     fn happen(&mut self, stage: Stage<'_>, step: Step) -> Computed<bool> {
         if !self.apply(stage, step)? {
             return Ok(false);
@@ -452,7 +455,8 @@ impl Timeline {
         Ok(true)
     }
 
-    /// Where readers deliver messages, all others arrive at once, in the order of sending.
+    /// With [`Drive::Network`], delivers the messages that do not wait for readers, in the order of
+    /// sending.
     fn arrive(&mut self, stage: Stage<'_>) -> Computed<()> {
         if self.is_told {
             return Ok(());
@@ -476,6 +480,8 @@ impl Timeline {
         })
     }
 
+    /// Applies one step, updates the queue and records the event. Returns `false` if the step is
+    /// impossible.
     fn apply(&mut self, stage: Stage<'_>, step: Step) -> Computed<bool> {
         let Some(happened) = self.world.apply(stage.rules, step)? else {
             return Ok(false);
@@ -483,12 +489,12 @@ impl Timeline {
 
         match step {
             Step::Message(Fault::Drop, id) => self.stop(id),
-            // A story knows when the message arrives.
+            // During a story, the schedule already says when a held message arrives.
             Step::Message(Fault::Hold, id) if !self.is_told => self.stop(id),
             _ => {}
         }
 
-        // What is chosen before a scene opens stays so.
+        // An initial value that is chosen before the scene opens is final.
         if !stage.has_waits
             && let Some(register) = happened.begins(stage.rules)
         {
@@ -516,16 +522,16 @@ impl Timeline {
         Ok(true)
     }
 
-    /// Lets a message no longer arrive by itself.
+    /// Removes the arrival of a message from the queue.
     fn stop(&mut self, id: EnvelopeId) {
         self.queue.all.retain(|_, due| *due != Due::Arrives(id));
     }
 
-    /// In an automatic world, an actor that something has happened to acts until it can do nothing
-    /// more. Then it begins to wait for time if it has a reason to, and stops if it no longer has
-    /// one. So do actors that look at the registers of others. Nobody else can do anything new,
-    /// because all other rules read only their own actor's registers. Before a scene opens, an
-    /// actor whose first values are still open does nothing.
+    /// With an automatic drive, lets an actor act after a step until it can do nothing more, and
+    /// then starts or cancels its timers. The timers of actors that read the registers of others
+    /// are updated too. No other actor can have become enabled, because all other rules read only
+    /// their own actor's registers. Before a scene opens, an actor with open initial values does
+    /// nothing.
     fn settle(&mut self, stage: Stage<'_>, actor: ActorId) -> Computed<()> {
         let is_open = !self.world.actors[actor].open.is_empty();
         if stage.drive == Drive::Step || self.is_told || (is_open && !stage.has_waits) {
@@ -573,7 +579,8 @@ impl Timeline {
         Ok(())
     }
 
-    /// Sends the `nth` message in flight on its way.
+    /// Records the flight of the message at `index` among those in flight, and schedules its
+    /// arrival.
     fn depart(&mut self, stage: Stage<'_>, nth: usize) {
         let envelope = &self.world.flying[nth];
         let arrives = self.arrival(stage, envelope);
@@ -588,9 +595,9 @@ impl Timeline {
         }
     }
 
-    /// When a message arrives that is sent now; `None` if it waits for the reader. Where channels
-    /// keep order, it arrives after the one before it, even if that one gets lost: so a loss does
-    /// not change when other messages arrive.
+    /// Returns the arrival time of a message that is sent now, or `None` if it waits for the
+    /// reader. Where channels keep order, it arrives after its predecessor even if that one gets
+    /// lost, so a loss does not change when other messages arrive.
     fn arrival(&self, stage: Stage<'_>, envelope: &Envelope) -> Option<u32> {
         let Envelope { from, to, nth, .. } = *envelope;
         let before = self.latest.get(&envelope.channel(stage.rules));
@@ -631,8 +638,8 @@ fn starts_by_click(drive: Drive, trigger: &Trigger, is_quiet: bool) -> bool {
     }
 }
 
-/// The hash of the actors, of the messages that wait at them, and of those in flight, whose order
-/// matters only where channels keep order. Only the hash is stored, because a run may have
+/// Hashes the state of a world: the actors, their inboxes, and the messages in flight, whose order
+/// counts only where channels keep order. Callers store only the hash, because a run may have
 /// thousands of messages in flight at as many moments.
 pub fn hash_of(world: &World, keeps_order: bool) -> u64 {
     let mut all = DefaultHasher::new();
@@ -649,6 +656,7 @@ pub fn hash_of(world: &World, keeps_order: bool) -> u64 {
     if keeps_order {
         flying.for_each(|message| message.hash(&mut all));
     } else {
+        // A sum does not depend on the order and, unlike XOR, does not cancel duplicates.
         flying.fold(0, u64::wrapping_add).hash(&mut all);
     }
 

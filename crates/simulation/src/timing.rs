@@ -1,26 +1,26 @@
-//! How long messages travel and actions wait in a run.
+//! Derives the latencies and timer durations of a run from its seed.
 
 use crate::chance::{NUMBER_MAX, NUMBERS, numbers, place};
 use protocol::value::ActorId;
 
-/// The shortest and the longest time that a message travels, in milliseconds.
+/// The minimum and maximum latency of a message, in milliseconds.
 pub const LATENCY_MS: (u32, u32) = (400, 1200);
 
 /// Where channels keep order, the minimum time between a message's arrival and that of the one
 /// before it, in milliseconds.
 pub const IN_ORDER_MS: u32 = 150;
 
-/// How long messages travel and actions wait.
+/// The source of latencies and timer durations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timing {
     /// The seed from which the numbers are drawn.
     pub seed: u32,
-    /// The numbers.
+    /// The seed's table of random numbers.
     pub numbers: [u8; NUMBERS],
 }
 
 impl Timing {
-    /// The timing for a seed.
+    /// Draws the timing for a seed.
     pub fn drawn(seed: u32) -> Timing {
         Timing {
             seed,
@@ -28,7 +28,7 @@ impl Timing {
         }
     }
 
-    /// How long the `nth` message from one actor to another travels, in milliseconds.
+    /// Returns the latency of the message with this sequence number, in milliseconds.
     pub fn latency(&self, from: ActorId, to: ActorId, nth: u32) -> u32 {
         let (least, most) = LATENCY_MS;
         self.between(
@@ -38,13 +38,13 @@ impl Timing {
         )
     }
 
-    /// The same where channels keep order, if the message before it arrives in `before`
-    /// milliseconds.
+    /// Returns the latency on a channel that keeps order, where the previous message arrives in
+    /// `previous_ms` milliseconds.
     pub fn latency_behind(&self, from: ActorId, to: ActorId, nth: u32, before: u32) -> u32 {
         self.latency(from, to, nth).max(before + IN_ORDER_MS)
     }
 
-    /// How long an actor's `nth` wait for an action takes, in milliseconds.
+    /// Returns the duration of one occurrence of an actor's timer, in milliseconds.
     pub fn wait(&self, actor: ActorId, rule: usize, nth: u32, least: u32, most: u32) -> u32 {
         self.between(
             least,
@@ -53,15 +53,15 @@ impl Timing {
         )
     }
 
-    /// Which of `count` values chance chooses as the parameter of an action, after an actor's `nth`
-    /// wait for it.
+    /// Picks the index of a timed action's argument, out of `count`, for one occurrence of its
+    /// timer.
     pub fn chosen(&self, actor: ActorId, rule: usize, nth: u32, count: usize) -> usize {
-        // The wait itself has used the number for this pair in the other order.
+        // The pair is swapped so as not to reuse the number that set the timer's duration.
         let place = place(rule, actor.0.into(), nth as usize % NUMBERS);
         usize::from(self.numbers[place]) * count / (NUMBER_MAX as usize + 1)
     }
 
-    /// A time between these two, by the number at `place`.
+    /// Scales the random number at `index` to the range from `min` to `max`, inclusive.
     fn between(&self, least: u32, most: u32, place: usize) -> u32 {
         let number = self.numbers[place];
         let span = u64::from(most - least) * u64::from(number) / u64::from(NUMBER_MAX);

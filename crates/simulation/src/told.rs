@@ -1,9 +1,9 @@
-//! Turns the steps of a story into a run that a reader can follow: when each step happens, and how
-//! long each message travels.
+//! Schedules the steps of a story at a pace that a reader can follow: when each step happens, and
+//! how long each message travels.
 //!
-//! While a story is told, actors act and messages arrive only where it says so. A message that the
+//! During a story, actors act and messages arrive only when the story says so. A message that the
 //! story does not need yet stays in flight. Once the reader leaves the story, the run continues by
-//! itself: see [`crate::timeline::Act::Leave`].
+//! itself: see [`crate::timeline::ClickAction::LeaveStory`].
 
 use crate::fault::Fault;
 use crate::timeline::{Act, Click, StoryTimes, TRAVEL_MS};
@@ -17,47 +17,47 @@ use std::collections::BTreeMap;
 const ARRIVAL_MS: u32 = 200;
 /// The time between an event and an actor's next action, in milliseconds.
 const ACTION_MS: u32 = 450;
-/// The time between an event and an action that waits for time, in milliseconds: the page shows the
-/// end of the wait as a ring that runs down.
+/// The time between an event and a timed action, in milliseconds. It is longer because the page
+/// shows the timer as a ring that runs down.
 pub const WAIT_MS: u32 = 1_300;
-/// The time between the start of a beat and its first step, in milliseconds: the sentence comes
-/// first.
+/// The time between the start of a beat and its first step, in milliseconds, so that the sentence
+/// appears first.
 const LEAD_MS: u32 = 400;
 /// The minimum time between the last step of a beat and its end, in milliseconds.
 const TAIL_MS: u32 = 500;
 
 impl StoryTimes {
-    /// The clicks of the story before a reader leaves it at this time, in milliseconds.
+    /// Returns the story's clicks up to and including the time at which the reader leaves it.
     pub fn before(&self, leaves: u32) -> &[Click] {
         &self.clicks[..self.clicks.partition_point(|click| click.at <= leaves)]
     }
 }
 
-/// The times at which the last steps of a beat happen, if it lets the run go on for some time. All
-/// others happen calmly, one after the other.
+/// The real timing of the last steps of a beat that lets the run go on for some time. All other
+/// steps are spaced out at reading pace.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pace {
     /// The time of each of these steps, in milliseconds since the first one could happen.
     pub times: Vec<u32>,
-    /// How long the run goes on, in milliseconds.
+    /// The duration of this part of the run, in milliseconds.
     pub ms: u32,
 }
 
-/// A beat that is still to be told.
+/// A beat whose steps have no times yet.
 pub struct Untold<'b> {
     /// Its steps.
     pub steps: &'b [Step],
     /// How long it takes to read its sentence, in milliseconds.
     pub reading_ms: u32,
-    /// The times of its last steps.
+    /// The real timing of its last steps, if they have one.
     pub pace: Option<&'b Pace>,
 }
 
-/// Turns a run that begins in `opening` into a story.
+/// Schedules the beats of a story that starts in `opening`.
 ///
 /// # Errors
 ///
-/// If a step cannot happen.
+/// Fails if a step is impossible.
 pub fn tell<'b>(
     rules: Rules<'_>,
     opening: &World,
@@ -87,18 +87,19 @@ pub fn is_doomed(rules: Rules<'_>, world: &World, envelope: &Envelope) -> bool {
     !world.actors[*to].alive || world.cut_off(rules, *from, *to).is_some()
 }
 
-/// Whether a message arrives by itself.
+/// Whether a message will reach its receiver without anybody's help.
 pub fn will_arrive(rules: Rules<'_>, world: &World, envelope: &Envelope) -> bool {
     !envelope.is_held && !is_doomed(rules, world, envelope)
 }
 
+/// Replays the steps of a story and assigns a time to each.
 struct Teller<'a> {
     rules: Rules<'a>,
     world: World,
     told: StoryTimes,
     /// When each message was sent.
     left: BTreeMap<EnvelopeId, u32>,
-    /// When this beat begins.
+    /// When the current beat starts.
     begins: u32,
     /// When the last step happened, not counting messages that got lost.
     last: u32,
@@ -109,7 +110,7 @@ struct Teller<'a> {
 }
 
 impl Teller<'_> {
-    /// Plays the steps of the next beat, and finds out when it ends.
+    /// Schedules the steps of the next beat, and records when it ends.
     fn beat(&mut self, beat: &Untold<'_>) -> Computed<()> {
         let Untold { steps, pace, .. } = *beat;
         let mut end = self.begins + beat.reading_ms;
@@ -128,7 +129,7 @@ impl Teller<'_> {
             end = end.max(self.at_their_times(&steps[calm..], pace)?);
         }
 
-        // Messages in flight must have come far enough to be read.
+        // Messages in flight must have traveled far enough for their labels to be read.
         for flying in &self.world.flying {
             let left = self.left.get(&flying.id).copied().unwrap_or(0);
             end = end.max(left + TRAVEL_MS / 2);
@@ -139,7 +140,7 @@ impl Teller<'_> {
         Ok(())
     }
 
-    /// Lets a step happen at this time.
+    /// Applies a step at the given time.
     fn take(&mut self, step: Step, at: u32) -> Computed<()> {
         let happened = self
             .world
@@ -157,13 +158,14 @@ impl Teller<'_> {
         Ok(())
     }
 
-    /// Lets steps happen at their own times, and returns when this ends.
+    /// Schedules steps at their real times, and returns the time at which that period ends.
     fn at_their_times(&mut self, steps: &[Step], pace: &Pace) -> Computed<u32> {
         let begins = self.last.max(self.begins);
         let mut last = begins;
 
         for (step, time) in steps.iter().zip(&pace.times) {
-            // A story lets messages arrive before anybody acts, so each step has its own time.
+            // At equal times, playback delivers messages before it applies clicks. Distinct times
+            // preserve the order of the steps.
             let at = (begins + time).max(last + 1);
             last = at;
 
@@ -178,7 +180,7 @@ impl Teller<'_> {
         Ok((begins + pace.ms).max(last))
     }
 
-    /// Lets a message travel until this time.
+    /// Records the latency that makes a message arrive at the given time.
     fn arrives(&mut self, id: EnvelopeId, at: u32) {
         let left = self.left.get(&id).copied().unwrap_or(0);
         if let Some(envelope) = self.world.message(id) {
@@ -187,15 +189,18 @@ impl Teller<'_> {
         }
     }
 
-    /// When a message arrives.
+    /// Schedules the arrival of a message, and returns its time.
     fn arrival(&mut self, id: EnvelopeId) -> u32 {
         let Some(envelope) = self.world.message(id) else {
             return self.last;
         };
 
         let left = self.left.get(&id).copied().unwrap_or(0);
+        // A message from an earlier beat is drawn waiting half-way, and has the other half to go.
         let soonest = (left + TRAVEL_MS).max(self.begins + TRAVEL_MS / 2);
 
+        // A lost message does not queue behind other arrivals. It only has to come after the fault
+        // that dooms it.
         let at = if is_doomed(self.rules, &self.world, envelope) {
             soonest.max(self.cut + ARRIVAL_MS)
         } else {
@@ -206,7 +211,7 @@ impl Teller<'_> {
         at
     }
 
-    /// When an actor acts or a fault happens.
+    /// Schedules an action or a fault, and returns its time.
     fn act(&mut self, step: Step) -> u32 {
         let is_at_once = matches!(step, Step::Act(actor) if self.handles == Some(actor));
         let at = if is_at_once {
@@ -234,7 +239,7 @@ impl Teller<'_> {
         matches!(rule.trigger, Trigger::Action { after: Some(_), .. })
     }
 
-    /// The click that makes a step happen.
+    /// Returns the click that causes a step. Deliveries need none: their latency times them.
     fn act_of(&self, step: Step) -> Option<Act> {
         Some(match step {
             Step::Deliver(_) => return None,

@@ -1,4 +1,4 @@
-//! Keeps track of the actors that wait for time, and of when each wait begins and ends.
+//! Tracks the timers of timed actions: when each one starts, fires or is cancelled.
 
 use crate::world::{Rules, World};
 use protocol::evaluate::Computed;
@@ -6,29 +6,29 @@ use protocol::program::Trigger;
 use protocol::value::ActorId;
 use std::collections::BTreeMap;
 
-/// The actors that wait for time, and the actions that they wait for. An actor begins to wait when
-/// it could do an action `after` some time, and stops when it does the action, can no longer do it,
-/// or crashes.
+/// The running timers, each with some data of the caller. A timer starts when an actor's `after`
+/// action becomes enabled, and stops when the actor performs the action, the action is disabled, or
+/// the actor crashes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waits<T> {
     waiting: BTreeMap<(ActorId, usize), (u32, T)>,
-    /// How many waits have begun, for each actor and action.
+    /// How many timers have started so far, for each actor and action.
     begun: BTreeMap<(ActorId, usize), u32>,
 }
 
-/// A wait that begins.
+/// A timer that is about to start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Wait {
-    /// The position of its action among the rules of the role.
+    /// The index of its action among the rules of the role.
     pub rule: usize,
-    /// Its index among the waits for this action.
+    /// How many timers the actor has started for this action before.
     pub nth: u32,
-    /// The shortest and the longest time, in milliseconds.
+    /// The minimum and maximum duration, in milliseconds.
     pub bounds: (u32, u32),
 }
 
 impl<T> Waits<T> {
-    /// No actor waits.
+    /// Creates a set with no running timers.
     pub fn none() -> Waits<T> {
         Waits {
             waiting: BTreeMap::new(),
@@ -36,12 +36,12 @@ impl<T> Waits<T> {
         }
     }
 
-    /// Updates the waits of an actor after something has happened to it. `begin` returns the data
-    /// to store for each wait that begins. Returns the stored data of those that end.
+    /// Starts and cancels an actor's timers after a step. `on_start` returns the data to store with
+    /// each new timer. Returns the data of the cancelled ones.
     ///
     /// # Errors
     ///
-    /// If a guard causes a runtime error.
+    /// Fails if a guard causes a runtime error.
     pub fn update(
         &mut self,
         rules: Rules<'_>,
@@ -83,13 +83,12 @@ impl<T> Waits<T> {
         Ok(ended)
     }
 
-    /// The stored data of all waits.
+    /// Iterates over the data of all running timers.
     pub fn all(&self) -> impl Iterator<Item = &T> {
         self.waiting.values().map(|(_, remembered)| remembered)
     }
 
-    /// Ends an actor's wait for an action that it now performs. Returns the wait's index among
-    /// those for this action, and its stored data.
+    /// Stops an actor's timer for an action. Returns its occurrence number and its data.
     pub fn end(&mut self, actor: ActorId, rule: usize) -> Option<(u32, T)> {
         self.waiting.remove(&(actor, rule))
     }

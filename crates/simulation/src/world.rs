@@ -12,10 +12,11 @@ use protocol::show;
 use protocol::value::{ActorId, Value};
 use serde::{Serialize, Serializer};
 
-/// What stays the same for a whole run: the protocol and the cast.
+/// The parts of a run that never change: the protocol and the cast.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Rules<'a> {
-    /// The protocol. No result of a search depends on its texts.
+    /// The protocol. It is serialized without its texts, because they cannot affect a search, and
+    /// editing one should not invalidate cached results.
     #[serde(serialize_with = "without_texts")]
     pub program: &'a Program,
     /// The cast.
@@ -27,12 +28,12 @@ fn without_texts<S: Serializer>(program: &Program, to: S) -> Result<S::Ok, S::Er
 }
 
 impl<'a> Rules<'a> {
-    /// The role of an actor.
+    /// Returns the role of an actor.
     pub fn role(self, actor: ActorId) -> &'a Role {
         &self.program.roles[self.cluster.role(actor)]
     }
 
-    /// All actors and their names, as authors write them.
+    /// Returns every actor with its name as authors write it.
     pub fn names(self) -> impl Iterator<Item = (ActorId, String)> + use<'a> {
         let Rules { program, cluster } = self;
         cluster
@@ -41,26 +42,26 @@ impl<'a> Rules<'a> {
     }
 }
 
-/// The number of a message among all that were sent in a run.
+/// Identifies a message in a run. Messages are numbered in the order of sending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct EnvelopeId(pub u32);
 
 /// A message that is in flight or waits at its receiver.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Envelope {
-    /// Its number in the run.
+    /// The id of the message.
     pub id: EnvelopeId,
     /// The sender.
     pub from: ActorId,
     /// The receiver.
     pub to: ActorId,
-    /// How many messages were sent from the one to the other before it.
+    /// The sequence number: how many messages the sender sent to this receiver before.
     pub nth: u32,
     /// The message itself.
     pub message: Message,
-    /// What the picture shows of it; empty if it shows everything that the message carries.
+    /// The label in the picture; empty if the picture shows everything that the message carries.
     pub shown: String,
-    /// Whether somebody holds it back. Searches try every order anyway.
+    /// Whether a `hold` fault delays it. Not part of a cache key: searches try every order anyway.
     #[serde(skip)]
     pub is_held: bool,
 }
@@ -72,25 +73,25 @@ impl Envelope {
     }
 }
 
-/// An actor in a world.
+/// The state of one actor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ActorState {
     /// Whether it is up.
     pub alive: bool,
     /// Which actors it can reach.
     pub network: Network,
-    /// Its registers. For a crashed actor: what they held before the crash.
+    /// Its registers. A crashed actor keeps the values from before the crash.
     pub registers: Registers,
     /// Messages that wait until it acts, oldest first.
     pub inbox: Vec<Envelope>,
-    /// The registers whose first value can still be chosen, because it has not done anything yet.
+    /// The registers whose initial value can still be chosen, because the actor has not acted yet.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub open: Vec<RegisterId>,
 }
 
 impl ActorState {
-    /// The registers whose first value can still be chosen, and the positions of the rules that do
-    /// it.
+    /// Returns the registers whose initial value can still be chosen, each with the index of the
+    /// rule that chooses it.
     pub fn beginnings<'a>(
         &'a self,
         rules: Rules<'a>,
@@ -105,7 +106,7 @@ impl ActorState {
             .filter(|(register, _)| self.open.contains(register))
     }
 
-    /// Makes a choice of a first value final.
+    /// Makes the choice of a register's initial value final.
     pub fn settle_on(&mut self, register: RegisterId) {
         self.open.retain(|it| *it != register);
     }
@@ -136,17 +137,16 @@ pub struct World {
     pub actors: Vec<ActorState>,
     /// The messages in flight, in the order in which they were sent.
     pub flying: Vec<Envelope>,
-    /// How many messages were sent, arrived, and got lost. Each message sent has arrived, is lost,
-    /// or is in flight.
+    /// Message statistics. Every message sent has arrived, is lost, or is in flight.
     pub counts: Counts,
-    /// How many messages each actor has sent to each other.
+    /// How many messages each actor has sent to each other, at index `from * actors + to`.
     carried: Vec<u32>,
-    /// Whether steps have no sentences, because nobody would read them.
+    /// Whether steps skip building their sentences, because nobody would read them.
     #[serde(skip)]
     pub is_silent: bool,
 }
 
-/// How many messages were sent, and what became of them.
+/// The number of messages that were sent, arrived and got lost.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[allow(missing_docs, reason = "the names say it")]
 pub struct Counts {
@@ -155,7 +155,7 @@ pub struct Counts {
     pub lost: u32,
 }
 
-/// Everything that can happen.
+/// A single change to a world.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
     /// A message arrives.
@@ -164,38 +164,38 @@ pub enum Step {
     Message(Fault, EnvelopeId),
     /// An actor handles the message that has waited longest, or else does its first enabled action.
     Act(ActorId),
-    /// An actor does this action.
+    /// An actor performs this action.
     Do(ActorId, Choice),
     /// A fault happens to an actor.
     Actor(Fault, ActorId),
 }
 
-/// What a step did.
+/// The outcome of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Happened {
-    /// The actor that it happened to.
+    /// The actor that took the step, or that it affected.
     pub actor: ActorId,
-    /// The message that it was about.
+    /// The message that was delivered, handled or hit by a fault.
     pub envelope: Option<Envelope>,
-    /// The rule of the actor's role that ran, if any.
+    /// The index of the rule that ran, among those of the actor's role.
     pub rule: Option<usize>,
-    /// The parameter, if that rule is an action that has one.
+    /// The argument, if that rule is an action with a parameter.
     pub chosen: Option<Value>,
-    /// The sentence that describes it.
+    /// The sentence that describes the step.
     pub said: String,
     /// The messages that it sent.
     pub sent: Vec<EnvelopeId>,
-    /// The actions, as positions of rules, whose wait begins again.
+    /// The rule indices of the timed actions whose timers restart.
     pub resets: Vec<usize>,
-    /// Whether a message ended without effect: its receiver had crashed, or it got lost.
+    /// Whether the message was dropped, or its receiver was down or unreachable.
     pub lost: bool,
-    /// The actor that was cut off, if that is why.
+    /// The isolated or partitioned actor that caused the loss, if any.
     pub cut: Option<ActorId>,
 }
 
 impl Happened {
-    /// The register, if it only chose the first value of one. No step invariant is about that,
-    /// because the run might have begun with this value.
+    /// Returns the register whose initial value this step chose, if that is all it did. Step
+    /// invariants ignore such steps, because the run could have started with that value.
     pub fn begins(&self, rules: Rules<'_>) -> Option<RegisterId> {
         let role = rules.role(self.actor);
         self.rule.and_then(|rule| role.rules[rule].begins())
@@ -203,7 +203,7 @@ impl Happened {
 }
 
 impl World {
-    /// The world in which every register has its first value.
+    /// Creates the world in which every actor is up and every register has its initial value.
     pub fn first(rules: Rules<'_>) -> Computed<World> {
         let mut actors = Vec::new();
         for actor in rules.cluster.actors() {
@@ -229,8 +229,8 @@ impl World {
         })
     }
 
-    /// Applies a step. `None` if it is impossible: the message is not in flight, or the actor has
-    /// crashed or has nothing to do.
+    /// Applies a step. Returns `None` if it is impossible: the message is not in flight, or the
+    /// actor has crashed or has nothing to do.
     pub fn apply(&mut self, rules: Rules<'_>, step: Step) -> Computed<Option<Happened>> {
         match step {
             Step::Deliver(envelope) => self.deliver(rules, envelope),
@@ -249,8 +249,8 @@ impl World {
         }
     }
 
-    /// What an actor would do if it acted now: handle the message that has waited longest, or else
-    /// do its first enabled action that fits.
+    /// Returns what an actor would do if it acted now: handle the message that has waited longest,
+    /// or else perform its first enabled action whose trigger `is_allowed`.
     pub fn next(
         &self,
         rules: Rules<'_>,
@@ -271,7 +271,7 @@ impl World {
             .map(Next::Action))
     }
 
-    /// The other first values that can still be chosen for an actor, if it is up.
+    /// Returns the choices that would give an actor other initial values. Empty if it is down.
     pub fn first_values(&self, rules: Rules<'_>, actor: ActorId) -> Computed<Vec<Choice>> {
         let state = &self.actors[actor];
         if !state.alive {
@@ -289,8 +289,8 @@ impl World {
         Ok(all)
     }
 
-    /// What a reader can choose from for an actor that would do `next`: that, with every parameter,
-    /// every other action by hand, and other first values.
+    /// Returns the options that a reader has for an actor that would do `next`: `next` with every
+    /// possible argument, every other manual action, and other initial values.
     pub fn offers(
         &self,
         rules: Rules<'_>,
@@ -325,9 +325,8 @@ impl World {
         Ok(all)
     }
 
-    /// The position in an inbox of the message that has waited longest among those that can be
-    /// handled. A message for which no guards hold keeps waiting, and does not block those behind
-    /// it.
+    /// Returns the inbox index of the oldest message that the actor can handle. A message for which
+    /// no guards hold keeps waiting, and does not block those behind it.
     fn waiting(&self, rules: Rules<'_>, actor: ActorId) -> Computed<Option<usize>> {
         let acting = self.acting(rules, actor);
         let inbox = &self.actors[actor].inbox;
@@ -346,7 +345,7 @@ impl World {
         rules.role(actor).outside
     }
 
-    /// An actor, ready to do something.
+    /// Returns the context in which the rules of an actor are evaluated.
     pub fn acting<'a>(&'a self, rules: Rules<'a>, actor: ActorId) -> Acting<'a> {
         Acting {
             program: rules.program,
@@ -370,6 +369,7 @@ impl World {
         if !is_up || cut.is_some() {
             self.counts.lost += 1;
             return Ok(Some(Happened {
+                // A crash is the better explanation if the receiver is both down and cut off.
                 lost: true,
                 cut: cut.filter(|_| is_up),
                 ..happened(to, Some(envelope))
@@ -435,8 +435,8 @@ impl World {
         Ok(Some(self.told(rules, actor, effect, happened(actor, None))))
     }
 
-    /// Performs the effect of a rule. If the rule has no sentence, the event is told by what has
-    /// changed in the picture.
+    /// Applies the effect of a rule. If the rule has no sentence, describes what changed in the
+    /// picture instead.
     fn told(
         &mut self,
         rules: Rules<'_>,
@@ -476,7 +476,7 @@ impl World {
         (was != network).then(|| happened(actor, None))
     }
 
-    /// The actor that is cut off, if a message from one actor cannot reach the other.
+    /// Returns the isolated or partitioned actor that keeps `from` from reaching `to`, if any.
     pub fn cut_off(&self, rules: Rules<'_>, from: ActorId, to: ActorId) -> Option<ActorId> {
         let is = |actor: &ActorId, network| self.actors[*actor].network == network;
         let ends = [to, from];
@@ -502,6 +502,7 @@ impl World {
             return Ok(None);
         }
 
+        // Durable registers survive; all others return to their initial values.
         state.registers = first(rules.program, rules.cluster, actor, Some(&state.registers))?;
         state.alive = true;
 
@@ -523,7 +524,7 @@ impl World {
         let state = &mut self.actors[actor];
         state.registers = effect.registers;
 
-        // Whoever has done something else can no longer choose how to begin.
+        // Once an actor has done anything else, its initial values are final.
         if rules.role(actor).rules[effect.rule].begins().is_none() {
             state.open.clear();
         }
@@ -559,7 +560,7 @@ impl World {
         id
     }
 
-    /// A message in flight.
+    /// Looks up a message in flight.
     pub fn message(&self, id: EnvelopeId) -> Option<&Envelope> {
         self.flying.iter().find(|envelope| envelope.id == id)
     }
@@ -608,17 +609,17 @@ impl Everyone for World {
     }
 }
 
-/// What an actor does next.
+/// The next thing that an actor does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {
     /// It handles the message that has waited longest among those that it can handle.
     Handle,
-    /// It does this action.
+    /// It performs this action.
     Action(Choice),
 }
 
 impl Next {
-    /// The step that makes an actor do it.
+    /// Returns the step in which `actor` does this.
     pub fn step_of(self, actor: ActorId) -> Step {
         match self {
             Next::Handle => Step::Act(actor),
@@ -627,8 +628,8 @@ impl Next {
     }
 }
 
-/// The messages that tell all others of a crash, if they have a rule for that. Each of them gets
-/// its message from itself.
+/// Returns the failure detector's messages about a crash: one for every other actor that has a rule
+/// for it. Each actor receives its message from itself.
 pub fn told_of_crash(rules: Rules<'_>, who: ActorId) -> Vec<Sent> {
     let Some(name) = rules.program.crash else {
         return Vec::new();
@@ -646,13 +647,13 @@ pub fn told_of_crash(rules: Rules<'_>, who: ActorId) -> Vec<Sent> {
     rules.cluster.actors().filter(hears).map(told).collect()
 }
 
-/// Whether a message waits until its receiver acts.
+/// Whether a message waits in its receiver's inbox instead of being handled on arrival.
 pub fn is_queued(rules: Rules<'_>, to: ActorId, message: &Message) -> bool {
     let mut rules = rules.role(to).rules_for(message.name);
     rules.any(Rule::is_queued)
 }
 
-/// Something that happens to an actor, before a rule has run.
+/// Returns the outcome of a step in which no rule has run and nothing was sent.
 fn happened(actor: ActorId, envelope: Option<Envelope>) -> Happened {
     Happened {
         actor,
