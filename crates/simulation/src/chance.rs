@@ -58,7 +58,7 @@ pub fn numbers(seed: u32) -> [u8; NUMBERS] {
 
 /// Returns the table index for an occurrence of a pair: a channel from one actor to another, or an
 /// actor and one of its rules. The factors are coprime to the length of the table, so that
-/// neighbors land far apart. `web/player/simulation/timing.js` uses the same formula.
+/// neighbours land far apart. `web/player/simulation/timing.js` uses the same formula.
 pub fn place(one: usize, other: usize, nth: usize) -> usize {
     (one * 37 + other * 11 + nth * 53) % NUMBERS
 }

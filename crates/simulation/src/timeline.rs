@@ -103,7 +103,7 @@ pub struct Timeline {
     pub now: u32,
     /// The world at that time.
     pub world: World,
-    /// What happened, in order.
+    /// The events so far, in order.
     pub events: Vec<Event>,
     /// When each message was sent and when it arrives, in milliseconds, by its id.
     pub flights: BTreeMap<EnvelopeId, (u32, u32)>,

@@ -129,7 +129,7 @@ impl Teller<'_> {
             end = end.max(self.at_their_times(&steps[calm..], pace)?);
         }
 
-        // Messages in flight must have traveled far enough for their labels to be read.
+        // Messages in flight must have travelled far enough for their labels to be read.
         for flying in &self.world.flying {
             let left = self.left.get(&flying.id).copied().unwrap_or(0);
             end = end.max(left + TRAVEL_MS / 2);
