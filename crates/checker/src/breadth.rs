@@ -1,13 +1,12 @@
-//! Breadth-first search through every state of a small cast, on several threads. The first run that
-//! it finds to anything is a shortest one.
+//! Parallel breadth-first search through every state of a small cast. The first run that it finds
+//! to any state is a shortest one.
 //!
 //! **The number of threads does not affect the result.** States are expanded in batches whose size
-//! does not depend on the number of threads. While a batch is expanded, no new numbers are
-//! assigned: a state that needs something that is not known yet is postponed, and the postponed
-//! states are expanded afterwards, one by one, in their order. The successors are added to the set
-//! of visited states part by part, each part by one thread, in the order of the states that they
-//! come from. So every state gets the same number, and of all violations at the least depth the
-//! same one is reported, whichever thread does the work.
+//! does not depend on the number of threads. While a batch is expanded, nothing new is interned: a
+//! state that causes a cache miss is deferred, and the deferred states are expanded afterwards, one
+//! by one, in order. The successors are added to the visited set shard by shard, each shard by one
+//! thread, in the order of their source states. So every state gets the same id, and of all
+//! violations at the least depth the same one is reported, whichever thread does the work.
 
 use crate::counterexample;
 use crate::ends::Ends;
@@ -35,15 +34,15 @@ use std::sync::Mutex;
 const BATCH: usize = 8_192;
 /// The approximate memory limit for the successors of a batch, in bytes.
 const BATCH_BYTES: usize = 64 << 20;
-/// How many states the search visits before it looks for something that grows without end.
+/// How many states the search visits before it first checks for an infinite state space.
 const LOOKS_AT: usize = 16_000;
-/// The number of states that a level counts for, when a search would never end.
+/// How many states each level counts for in that check, so that a deep, narrow search stops early.
 const LEVEL: usize = 64;
-/// Threads share a batch in pieces of this many states, so that all of them finish together. A
-/// smaller batch is expanded on a single thread.
+/// Threads take a batch in chunks of this many states, so that they finish at about the same time.
+/// A smaller batch is expanded on a single thread.
 const CHUNK: usize = 256;
 
-/// Searches every state.
+/// Explores all reachable states, up to the limits.
 pub fn search(question: &Question<'_>, bounds: Bounds, progress: &mut OnProgress<'_>) -> Finding {
     match BreadthFirst::new(question, bounds.threads.max(1)) {
         Ok(mut search) => search.run(bounds, progress),
@@ -56,30 +55,32 @@ struct BreadthFirst<'a> {
     explored: Explored<'a>,
     workers: Vec<Worker>,
     goals: BTreeMap<ClaimId, StateId>,
-    /// What grows without end, and the number of states at which that is looked for again.
+    /// The cause of an infinite state space, once one is known.
     unbounded: Option<Unbounded>,
+    /// The number of states at which to look for such a cause again.
     looks_at: usize,
 }
 
-/// The working memory of one thread, and its results for the chunks that it expands. Threads never
-/// write to the same cache line.
+/// The working memory and the results of one thread. The alignment keeps threads from writing to
+/// the same cache line.
 #[repr(align(128))]
 struct Worker {
     successors: Successors,
-    /// The successors of this batch that this thread has found, for each part.
+    /// The successors that this thread has found in the current batch, for each shard.
     found: Vec<Found>,
     properties: Properties,
     steps: Steps,
     transitions: u64,
     ends: Ends,
-    /// Postponed states, by their position in the batch.
+    /// The states that caused a cache miss, by their position in the batch.
     put_off: Vec<u32>,
     /// The first violation by a step itself, or in an intermediate state of one.
     wrong: Option<(Order, Violation)>,
     met: Met,
 }
 
-/// The first violation and the goals in the states that a thread has stored.
+/// The earliest violation and the earliest witness of each goal, among the states that a thread has
+/// stored.
 #[derive(Default)]
 struct Met {
     wrong: Option<(Order, Violation, StateId)>,
@@ -87,7 +88,8 @@ struct Met {
 }
 
 impl Met {
-    /// Adds what is so in a state, unless the same was met before it in the order of the search.
+    /// Records the results for a state, unless the same ones occur earlier in the order of the
+    /// search.
     fn add(&mut self, verdict: &Judgment, order: Order, state: StateId) {
         if let Some(wrong) = &verdict.violation
             && self.wrong.as_ref().is_none_or(|it| order < it.0)
@@ -158,8 +160,8 @@ impl<'a> BreadthFirst<'a> {
         finding
     }
 
-    /// Searches level by level, and returns whether it visited every state. A violation comes with
-    /// the moves that lead to it.
+    /// Explores level by level, and returns whether every state was visited. A violation is
+    /// returned as an error, with the moves that lead to it.
     fn levels(
         &mut self,
         bounds: Bounds,
@@ -195,29 +197,31 @@ impl<'a> BreadthFirst<'a> {
         }
     }
 
-    /// Whether to give up, because the search would never end.
+    /// Whether to give up, because the state space is infinite and enough of it has been explored.
     fn is_vain(&mut self, bounds: Bounds) -> bool {
         let seen = self.explored.states() as usize + LEVEL * self.explored.n_levels();
         if self.unbounded.is_none() && seen > self.looks_at && bounds.endless < usize::MAX {
+            // Doubling keeps the number of these checks logarithmic in the size of the search.
             self.looks_at = 2 * seen;
             self.unbounded = unbounded::grows(&self.explored);
         }
         self.unbounded.is_some() && seen > bounds.endless
     }
 
-    /// The number of states in a batch, limited by the memory for their successors and by how often
-    /// progress is to be reported.
+    /// Returns the number of states in a batch, limited by the memory for their successors and by
+    /// how often progress is to be reported.
     fn batch_size(&self) -> usize {
         let transitions: u64 = self.workers.iter().map(|worker| worker.transitions).sum();
         let behind_one = transitions / self.explored.states();
         let behind_one = usize::try_from(behind_one).unwrap_or(usize::MAX);
 
+        // Eight bytes per word, for a generous estimate of the successors of one state.
         let bytes = self.explored.model.layout.width * 8 * (2 * behind_one + 8);
         let room = (BATCH_BYTES / bytes).clamp(1, BATCH);
         self.explored.model.question.states_between_news(room)
     }
 
-    /// Stores the states in which runs begin. Returns `false` if there are too many.
+    /// Stores and checks the initial states. Returns `false` if there are too many.
     fn begin(&mut self, bounds: Bounds) -> Result<bool, Counterexample> {
         let question = self.explored.model.question;
         let rules = question.rules;
@@ -241,7 +245,7 @@ impl<'a> BreadthFirst<'a> {
         Ok(true)
     }
 
-    /// Checks a state in which runs begin after these moves.
+    /// Checks an initial state, which these moves lead to.
     fn judge_first(&mut self, state: StateId, moves: Vec<Move>) -> Result<(), Counterexample> {
         let Model { table, layout, .. } = &self.explored.model;
         let row = self.explored.row(state);
@@ -262,8 +266,8 @@ impl<'a> BreadthFirst<'a> {
         }
     }
 
-    /// Expands a batch and stores the successors. Returns `false` if the results take more than
-    /// `bytes_max`; part of the batch is then not expanded.
+    /// Expands a batch and stores the successors. Returns `false` if the caches exceed `bytes_max`;
+    /// part of the batch is then not expanded.
     fn batch(&mut self, batch: &[StateId], bytes_max: usize) -> Result<bool, Counterexample> {
         let mut threads = self.workers.len();
         let mut size = CHUNK;
@@ -283,7 +287,7 @@ impl<'a> BreadthFirst<'a> {
                 }
             }
 
-            // With several threads, this is work that they can do at the same time.
+            // Filtering can run in parallel. A single thread would only look up everything twice.
             if threads > 1 {
                 for (found, part) in worker.found.iter_mut().zip(parts) {
                     found.forget_known(&part.rows);
@@ -308,7 +312,7 @@ impl<'a> BreadthFirst<'a> {
         Ok(true)
     }
 
-    /// Expands a postponed state, and works out what it needs.
+    /// Expands a deferred state on one thread, resolving its cache misses.
     fn expand_alone(&mut self, batch: &[StateId], position: u32) -> Result<(), Counterexample> {
         let state = batch[position as usize];
         let worker = &mut self.workers[0];
@@ -326,7 +330,7 @@ impl<'a> BreadthFirst<'a> {
         }
     }
 
-    /// Stores what these threads found in a batch, each part on one thread.
+    /// Stores the successors that the first `threads` workers have found, each shard on one thread.
     fn put_away(&mut self, batch: &[StateId], threads: usize) -> Result<(), Counterexample> {
         let workers = &mut self.workers[..threads];
         let found: Vec<_> = workers
@@ -348,7 +352,7 @@ impl<'a> BreadthFirst<'a> {
             }
         });
 
-        // The memory is used again for the next batch.
+        // Return the buffers, so that the next batch reuses their memory.
         for (worker, mut found) in workers.iter_mut().zip(found) {
             found.iter_mut().for_each(Found::clear);
             worker.found = found;
@@ -356,7 +360,7 @@ impl<'a> BreadthFirst<'a> {
         self.sum_up(batch)
     }
 
-    /// Records the goals that the threads reached, and returns the first violation as an error.
+    /// Records the goals that the threads reached, and returns the earliest violation as an error.
     fn sum_up(&mut self, batch: &[StateId]) -> Result<(), Counterexample> {
         let mut goals: BTreeMap<ClaimId, (Order, StateId)> = BTreeMap::new();
         let mut in_steps = Vec::new();
@@ -376,6 +380,7 @@ impl<'a> BreadthFirst<'a> {
 
         let in_step = in_steps.into_iter().min_by_key(|it| it.0);
         let in_state = in_states.into_iter().min_by_key(|it| it.0);
+        // A step comes before the state that it leads to, so it wins a tie.
         if let Some((order, wrong)) = in_step
             && in_state.as_ref().is_none_or(|it| order <= it.0)
         {
@@ -417,7 +422,8 @@ impl Worker {
         }
     }
 
-    /// Sorts the successors of a state by the parts that they belong to.
+    /// Checks the steps from a state, and distributes its successors to the batches of their
+    /// shards.
     #[inline]
     fn note(&mut self, model: &Model<'_>, here: &[u64], position: u32) {
         let Successors { rows, edges, .. } = &self.successors;
@@ -440,6 +446,7 @@ impl Worker {
                 self.wrong = wrong.map(|wrong| (order, wrong));
             }
 
+            // Instant deliveries may change any actor, so all groups of claims have to be checked.
             let touched = if is_network { !0 } else { transition.touched };
             let step = FoundStep {
                 hash: hash(row),
@@ -450,7 +457,7 @@ impl Worker {
         }
     }
 
-    /// Checks a state that is new.
+    /// Checks a newly stored state.
     #[inline]
     fn judge(&mut self, model: &Model<'_>, state: StateId, row: &[u64], step: &FoundStep) {
         let mut see = |verdict: &Judgment| self.met.add(verdict, step.order, state);
@@ -459,8 +466,8 @@ impl Worker {
     }
 }
 
-/// A violation that happens before a step is over: of a step invariant, or of an invariant in an
-/// intermediate state of the actor.
+/// Returns a violation that happens during a transition: of a step invariant, or of an invariant in
+/// an intermediate state.
 #[cold]
 fn in_passing(
     model: &Model<'_>,
@@ -502,8 +509,8 @@ fn in_passing(
     wrong
 }
 
-/// The same where readers deliver messages: a violation while the actor goes on, or while messages
-/// arrive that do not wait for readers.
+/// Like [`check_within_transition`], but for `Drive::Network`, where a transition also includes the
+/// instant deliveries that follow it.
 fn on_arrival(
     model: &Model<'_>,
     here: &[u64],
@@ -547,7 +554,7 @@ fn on_arrival(
     wrong
 }
 
-/// Does something with each worker, on a thread of its own.
+/// Runs `work` for each worker in parallel. The first one uses the calling thread.
 fn on_threads(workers: &mut [Worker], work: &(dyn Fn(&mut Worker) + Sync)) {
     let (first, others) = workers.split_first_mut().expect("there is at least one");
     threads::scope(|scope| {
@@ -558,7 +565,7 @@ fn on_threads(workers: &mut [Worker], work: &(dyn Fn(&mut Worker) + Sync)) {
     });
 }
 
-/// The next piece of work that no thread has begun.
+/// Takes the next item from a work queue that threads share.
 fn next<T>(pieces: &Mutex<impl Iterator<Item = T>>) -> Option<T> {
     pieces.lock().expect("a worker cannot panic").next()
 }

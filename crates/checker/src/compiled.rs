@@ -1,7 +1,7 @@
-//! Turns a claim into one that is evaluated on plain integers, many times faster.
+//! Compiles a claim to an expression on plain integers, which is many times faster to evaluate.
 //!
-//! Claims that look into lists are not compiled. [`simulation::claims::holds`] defines what
-//! a claim means.
+//! Claims that look into lists are not compiled. [`simulation::claims::condition_holds`] defines
+//! what a claim means.
 
 use protocol::cluster::Cluster;
 use protocol::program::{BinaryFunction, Expr, Function};
@@ -12,11 +12,12 @@ use std::ops::Range;
 /// A value as an integer: types never mix, so numbers, words, actors and sets can share it.
 pub type Word = i64;
 
+/// Encodes `none`. Numbers have 32 bits, so no number has this value.
 const NONE: Word = Word::MIN;
-/// A list, a record or a table, which has no integer form.
+/// Stands for a list, a record or a table, which have no integer form.
 const LIST: Word = Word::MIN + 1;
 
-/// The value of a register, as an integer.
+/// Encodes a value as an integer.
 pub fn word(value: &Value) -> Word {
     match value {
         Value::None => NONE,
@@ -40,7 +41,7 @@ pub enum Operand {
     Field(u8, u8),
 }
 
-/// A claim on integers.
+/// An expression of a claim, on integers.
 #[derive(Clone, Debug)]
 pub enum Compiled {
     /// A value that can be read directly.
@@ -65,7 +66,7 @@ pub enum Compiled {
 }
 
 impl Compiled {
-    /// Compiles a claim, if it looks into no list.
+    /// Compiles an expression. Returns `None` if it uses something that has no integer form.
     pub fn of(expr: &Expr, cluster: &Cluster) -> Option<Compiled> {
         let of = |expr: &Expr| Compiled::of(expr, cluster).map(Box::new);
         let constant = |word| Compiled::Operand(Operand::Value(word));
@@ -89,6 +90,7 @@ impl Compiled {
 
             Expr::Binary(operator, a, b) => match (*of(a)?, *of(b)?) {
                 (Compiled::Operand(a), Compiled::Operand(b))
+                    // `and` and `or` short-circuit, so they cannot read both operands first.
                     if !matches!(operator, Operator::And | Operator::Or) =>
                 {
                     Compiled::Simple(*operator, a, b)
@@ -107,6 +109,7 @@ impl Compiled {
                     return None;
                 };
 
+                // The actors of a role have consecutive ids.
                 let mut actors = cluster.of(role).map(|actor| actor.0);
                 let from = actors.next().unwrap_or(0);
                 let actors = from..from + cluster.set(role).count_ones() as u8;
@@ -128,7 +131,7 @@ impl Compiled {
     }
 }
 
-/// The state in which a claim is evaluated.
+/// A state with its registers as integers, in which compiled expressions are evaluated.
 pub struct View<'a> {
     /// The actors that take part.
     pub cluster: &'a Cluster,
@@ -139,8 +142,8 @@ pub struct View<'a> {
 }
 
 impl View<'_> {
-    /// The value of a claim. `None` if it looks into a list or causes a runtime error: then the
-    /// original claim must be evaluated.
+    /// Evaluates an expression. Returns `None` if it looks into a list or causes a runtime error:
+    /// then the original claim must be evaluated.
     pub fn value(&self, compiled: &Compiled, locals: &mut [u8; 8]) -> Option<Word> {
         Some(match compiled {
             Compiled::Operand(operand) => self.operand(*operand, locals)?,
@@ -249,8 +252,8 @@ impl View<'_> {
     }
 }
 
-/// The result of a binary operation. `None` if it needs a value that is missing, or cannot be
-/// computed.
+/// Applies a binary operator. Returns `None` if it needs an operand that is `none`, divides by
+/// zero, or overflows.
 #[inline]
 fn between(operator: Operator, a: Word, b: Word) -> Option<Word> {
     use Operator as O;
@@ -271,13 +274,14 @@ fn between(operator: Operator, a: Word, b: Word) -> Option<Word> {
         O::Minus => number(a - b)?,
         O::Times => number(a * b)?,
         _ if b == 0 => return None,
+        // Division rounds down, so the remainder has the sign of the divisor.
         O::Remainder if b < 0 => -(-a).rem_euclid(-b),
         O::Remainder => a.rem_euclid(b),
         _ => number((a * b.signum()).div_euclid(b.abs()))?,
     })
 }
 
-/// A number in the range of the language; `None` if it is out of range.
+/// Returns `value` if it fits the 32-bit numbers of the language.
 fn number(value: Word) -> Option<Word> {
     i32::try_from(value).ok().map(Word::from)
 }

@@ -1,9 +1,8 @@
-//! Turns a state that a search has found into the run that leads to it, and shortens runs.
+//! Reconstructs the run that leads to a visited state, and minimizes runs.
 //!
 //! The search stores states in which interchangeable actors are sorted, but a run is reported with
-//! the names that actors had at the start. So the permutations that sorted the actors on the way
-//! from the first state to the one found are composed, and each step is reported with the original
-//! names.
+//! the names that actors had at the start. So the permutations that sorted the actors along the
+//! path are composed, and each step is translated back to the original names.
 
 use crate::explored::{Explored, StateId};
 use crate::finding::Violation;
@@ -19,12 +18,12 @@ use simulation::moves::{Move, replay, steps};
 use simulation::world::{Rules, World};
 use std::collections::BTreeSet;
 
-/// The moves that lead to a state, with the names that actors had at the start.
+/// Returns the moves that lead to a state, with the names that actors had at the start.
 pub fn moves_to(search: &Explored<'_>, state: StateId) -> Vec<Move> {
     way_to(search, state).0
 }
 
-/// The moves that lead to a state, and the `nth` step from it.
+/// Returns the moves that lead to a state, followed by one of its edges.
 pub fn moves_past(search: &Explored<'_>, state: StateId, nth: usize) -> Vec<Move> {
     let (mut moves, names) = way_to(search, state);
     let mut edges = Vec::new();
@@ -38,7 +37,7 @@ pub fn moves_past(search: &Explored<'_>, state: StateId, nth: usize) -> Vec<Move
 
 const EXPANDED: &str = "this state was expanded before, so all that it asks for is known";
 
-/// The moves that lead to a state, and the names that its actors had at the start.
+/// Returns the moves that lead to a state, and the original name of each of its actors.
 fn way_to(search: &Explored<'_>, state: StateId) -> (Vec<Move>, Vec<u8>) {
     let mut states = vec![state];
     let mut first = state;
@@ -55,7 +54,7 @@ fn way_to(search: &Explored<'_>, state: StateId) -> (Vec<Move>, Vec<u8>) {
         let (one, permutation) = step_to(search, pair[1], pair[0]);
         moves.push(renamed(one, &names));
 
-        // The actor that is called `place` now was called `nth` before.
+        // The permutation moves each actor to a new position, and its original name goes with it.
         let mut next = vec![0; names.len()];
         for (nth, place) in search.model.who(permutation).iter().enumerate() {
             next[usize::from(*place)] = names[nth];
@@ -65,8 +64,9 @@ fn way_to(search: &Explored<'_>, state: StateId) -> (Vec<Move>, Vec<u8>) {
     (moves, names)
 }
 
-/// The first step that leads from one state to another, with the actor names of the former, and the
-/// permutation that sorts the actors of the latter.
+/// Finds the first step from one state to another. Returns it with the actor names of the former,
+/// and the permutation that sorts the actors of the latter. Only parents are stored, so the step
+/// has to be recomputed.
 fn step_to(search: &Explored<'_>, from: StateId, to: StateId) -> (Move, usize) {
     let model = &search.model;
     let mut edges = Vec::new();
@@ -93,7 +93,7 @@ fn inverse(who: &[u8]) -> Vec<u8> {
     inverse
 }
 
-/// A move with the names that its actors had at the start.
+/// Replaces the actors in a move by their original names.
 fn renamed(mut one: Move, names: &[u8]) -> Move {
     let rename = |actor: &mut ActorId| *actor = ActorId(names[usize::from(actor.0)]);
     match &mut one {
@@ -121,7 +121,7 @@ fn renamed(mut one: Move, names: &[u8]) -> Move {
     one
 }
 
-/// Whether a move chooses the first value of a register.
+/// Whether a move chooses the initial value of a register.
 fn begins(rules: Rules<'_>, one: &Move) -> bool {
     let Move::Act(actor, ran, _) = one else {
         return false;
@@ -131,8 +131,9 @@ fn begins(rules: Rules<'_>, one: &Move) -> bool {
         .is_some()
 }
 
-/// Leaves out every part of a run that is not needed for it to end as it did, according to `ends`,
-/// which gets the question for the rest of a run. The choices of first values stay.
+/// Removes every part of a run that is not needed for `still_reproduces` to hold. The choices of
+/// initial values stay; the predicate gets the other moves, and a specification that starts after
+/// those choices.
 pub fn shortened(
     question: &Question<'_>,
     mut moves: Vec<Move>,
@@ -155,7 +156,8 @@ pub fn shortened(
     moves
 }
 
-/// Leaves out moves until no single one of the result can be left out.
+/// Removes moves until no single one can be removed. As in delta debugging, it tries large chunks
+/// first and halves their size.
 fn without_needless(mut moves: Vec<Move>, ends: &dyn Fn(&[Move]) -> bool) -> Vec<Move> {
     loop {
         let before = moves.len();
@@ -181,7 +183,7 @@ fn without_needless(mut moves: Vec<Move>, ends: &dyn Fn(&[Move]) -> bool) -> Vec
     }
 }
 
-/// Whether a claim holds at the end of a run. `None` if the run cannot be played.
+/// Whether a claim holds at the end of a run. `None` if the run cannot be replayed.
 pub fn holds_after(question: &Question<'_>, claim: ClaimId, moves: &[Move]) -> Option<bool> {
     let mut world = question.start.clone();
     for one in moves {
@@ -209,6 +211,7 @@ pub fn goes_wrong(question: &Question<'_>, wrong: &Violation, moves: &[Move]) ->
             return false;
         }
 
+        // The last move may consist of several steps, and any of them may be the violation.
         for step in steps.into_iter().filter(|_| nth == moves.len()) {
             let previous = before.clone();
             before
@@ -221,7 +224,7 @@ pub fn goes_wrong(question: &Question<'_>, wrong: &Violation, moves: &[Move]) ->
     does || (matches!(wrong, Violation::Error(_)) && asks_in_vain(question, world))
 }
 
-/// Whether a step leaves no channel fuller than the question allows.
+/// Whether a step respects the capacity of channels. One that is overfull already must not grow.
 pub fn has_room(question: &Question<'_>, before: &World, after: &World) -> bool {
     let Some(most) = question.within.per_channel else {
         return true;
@@ -232,6 +235,7 @@ pub fn has_room(question: &Question<'_>, before: &World, after: &World) -> bool 
             .flying
             .iter()
             .filter(|it| it.channel(question.rules) == *channel);
+        // With duplicates, the search merges identical messages, so they count once.
         if question.faults.duplicates {
             on.map(|it| &it.message).collect::<BTreeSet<_>>().len()
         } else {

@@ -1,10 +1,10 @@
-//! Finds dead messages: those that can have no effect any more, because every rule for them needs
-//! something that can never happen again.
+//! Finds dead messages: those that can no longer have an effect, because every rule for them
+//! requires something that can never be true again.
 //!
-//! [`crate::checker`] explains why this is sound. That a register never decreases is not taken on
-//! trust: the same search checks it on every step. A message whose arrival may cause a runtime
-//! error (the first of an empty list, a division by zero) is not dead, because that is a mistake in
-//! the protocol and must be found.
+//! The [crate documentation](crate) explains why removing them is sound. That a register never
+//! decreases is not taken on trust: the same search checks it on every step. A message whose
+//! arrival may cause a runtime error (the first of an empty list, a division by zero) is not dead,
+//! because that error must be found.
 
 use crate::local::InFlight;
 use crate::row::Layout;
@@ -25,11 +25,11 @@ pub enum Use {
     Alive,
     /// No effect, now or ever.
     Dead,
-    /// Only answers to its sender; the message is dead if they are.
+    /// It can only cause replies to its sender, so it is dead if they are.
     Answers,
 }
 
-/// What is known about dead messages, by message and local state.
+/// Caches which messages are dead, by message and local state.
 #[derive(Default)]
 pub struct Dead {
     uses: Vec<Vec<Option<Use>>>,
@@ -85,7 +85,7 @@ impl Dead {
         }
     }
 
-    /// Works out what effect a message can still have.
+    /// Computes the missing relevance of a message, or whether its replies are dead.
     pub fn fill(&mut self, miss: Miss, table: &Transitions<'_>) {
         let actor = |actor: ActorId, local| {
             let role = table.role(usize::from(actor.0));
@@ -138,7 +138,7 @@ fn put<T: Copy>(cells: &mut Vec<Vec<Option<T>>>, message: u32, local: u16, value
         + (cells[row].len() - n_locals) * size_of::<Option<T>>()
 }
 
-/// An actor that a message reaches.
+/// An actor that a message reaches, with its current registers.
 struct Receiver<'a> {
     program: &'a Program,
     role: usize,
@@ -156,7 +156,7 @@ enum Guards {
 }
 
 impl Receiver<'_> {
-    /// The effect that `message` can still have.
+    /// Returns the effect that `message` can still have.
     fn use_of(&self, message: &Message, table: &Transitions<'_>) -> Use {
         let mut best = Use::Dead;
         for rule in self.program.roles[self.role].rules_for(message.name) {
@@ -167,7 +167,7 @@ impl Receiver<'_> {
                 Guards::Open => {}
             }
 
-            // Claims may ask for the answers, too.
+            // A reply that a claim observes is never dead.
             let mut is_seen = false;
             visit::sends(&rule.body, &mut |name, _, _| {
                 is_seen |= table.is_asked(name);
@@ -180,12 +180,13 @@ impl Receiver<'_> {
         best
     }
 
-    /// Whether every answer to `message` by an actor of `role` is dead when it reaches this actor.
+    /// Whether every reply to `message` by an actor of `role` is dead when it reaches this actor.
     fn ignores_answers(&self, role: usize, message: &Message) -> bool {
         let mut dead = true;
         for rule in self.program.roles[role].rules_for(message.name) {
             visit::sends(&rule.body, &mut |name, carried, _| {
-                // Only the values that an answer copies from the message are known.
+                // Only the values that a reply copies from the message are known. The others become
+                // `none`, which never rules out a guard.
                 let copied = carried.iter().map(|value| match value {
                     Expr::Local(at) => message.carries.get(usize::from(*at)).cloned(),
                     _ => None,
@@ -215,7 +216,7 @@ impl Receiver<'_> {
         Guards::Open
     }
 
-    /// Whether a condition is false for ever, and can always be evaluated.
+    /// Whether a condition is false forever, and can always be evaluated.
     fn is_over(&self, expr: &Expr, carries: &[Value]) -> bool {
         let Expr::Binary(operator, a, b) = expr else {
             return false;
@@ -226,6 +227,7 @@ impl Receiver<'_> {
                 || (a.always_has_a_value() && self.is_over(b, carries));
         }
 
+        // Normalize comparisons to `carried operator register`.
         let (operator, local, register) = match (&**a, &**b) {
             (Expr::Local(local), Expr::Register(register)) => (*operator, *local, *register),
             (Expr::Register(register), Expr::Local(local)) => {
@@ -254,7 +256,7 @@ impl Receiver<'_> {
         is_less && self.is_declared(Never::Decreases, register)
     }
 
-    /// Whether the protocol claims this of a register of the actor.
+    /// Whether the protocol declares this step invariant for a register of the actor.
     fn is_declared(&self, never: Never, register: RegisterId) -> bool {
         let of = u8::try_from(self.role)
             .ok()
@@ -266,7 +268,7 @@ impl Receiver<'_> {
     }
 }
 
-/// Whether a rule only says something, without a runtime error.
+/// Whether a block only says something, and cannot cause a runtime error.
 fn is_idle(block: &[Statement]) -> bool {
     block.iter().all(|statement| match &statement.does {
         Instruction::Say(parts) => parts.iter().all(is_said_safely),
@@ -277,7 +279,8 @@ fn is_idle(block: &[Statement]) -> bool {
     })
 }
 
-/// Whether a rule only says something and answers the sender of its message.
+/// Whether a block only says something and replies to the sender, who is in the local
+/// `sender_local`. (The locals of a rule are the carried values, followed by the sender.)
 fn answers_only(block: &[Statement], sender: usize) -> bool {
     block.iter().all(|statement| match &statement.does {
         Instruction::Say(parts) => parts.iter().all(is_said_safely),
@@ -295,6 +298,7 @@ fn is_said_safely(part: &TextPart) -> bool {
     }
 }
 
+/// Returns the comparison that gives the same result with its operands swapped.
 fn turned(operator: Operator) -> Operator {
     match operator {
         Operator::Less => Operator::Greater,

@@ -1,4 +1,4 @@
-//! How runs can end: the outcomes of states in which nothing has to happen any more.
+//! Counts the outcomes of the states in which a run may end.
 
 use crate::interchangeable::permuted;
 use crate::model::Model;
@@ -10,7 +10,8 @@ use rustc_hash::FxHashMap;
 use simulation::claims;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Counts states by the local states of the actors whose register says how a run ended.
+/// Counts final states by the local states of the actors that hold the outcome register. Turning
+/// these into text is slow, so it happens only once, at the end.
 pub struct Ends {
     actors: Vec<usize>,
     key: Vec<u16>,
@@ -18,7 +19,7 @@ pub struct Ends {
 }
 
 impl Ends {
-    /// No states counted yet.
+    /// Creates an empty counter.
     pub fn of(table: &Transitions<'_>) -> Ends {
         let asked = table.program().outcome.map(|(role, _)| usize::from(role.0));
         let actors = 0..table.actors();
@@ -41,7 +42,7 @@ impl Ends {
         }
     }
 
-    /// Adds the counts to `outcomes`, with each outcome in words. An outcome that names an actor
+    /// Adds the counts to `outcomes`, by the text of each outcome. An outcome that names an actor
     /// counts for all actors that are interchangeable with it.
     pub fn add_to(&self, model: &Model<'_>, outcomes: &mut BTreeMap<String, u64>) {
         let Some((role, register)) = model.table.program().outcome else {
@@ -53,6 +54,7 @@ impl Ends {
             let value = |local: &u16| &model.table.registers(role, *local)[register];
             let values: Vec<&Value> = key.iter().map(value).collect();
             let has_names = values.iter().any(|value| names_actors(value));
+            // The first permutation is the identity.
             let most = if has_names { usize::MAX } else { 1 };
 
             let mut words = BTreeSet::new();

@@ -1,29 +1,30 @@
-//! Checks what must eventually happen: in every fair run or, if the claim has a condition, after
-//! each state of it in which that holds.
+//! Checks `eventually` claims (liveness): the goal must be reached in every fair run or, if the
+//! claim has a condition, after each state in which that holds.
 //!
-//! A run is **weakly fair** if nothing that stays possible is put off for ever (Lamport, "The
+//! A run is **weakly fair** if nothing that stays enabled is postponed forever (Lamport, "The
 //! temporal logic of actions", 1994). In particular, an action that does not wait for a click
-//! happens if its guards stay true, and a message arrives. Each of these is a [`Duty`]. Nobody has
-//! to click, and faults stop at some point. Where messages may get lost, they may also stay in
-//! flight for ever, which makes no difference; but if a claim asks about a message, it does arrive
-//! or get lost.
+//! happens if its guards stay true, and a message arrives. Each of these is a
+//! [`FairnessObligation`]. Nobody has to click, and faults stop at some point. Where messages may
+//! get lost, they may also stay in flight forever, which makes no difference; but if a claim asks
+//! about a message, it does arrive or get lost.
 //!
-//! If a claim is broken, there is a fair run in which the goal is missing for ever. There are
+//! If a claim is violated, there is a fair run in which the goal is false forever. There are
 //! finitely many states, so this run ends up in a strongly connected component of the graph of all
-//! states without the goal. It is fair exactly if, for each duty, the component has a step that
-//! does it, or a state in which it is not possible; then a run that goes through the whole
-//! component again and again is fair, too (Emerson and Lei, "Modalities for model checking", 1987).
-//! A run may also end. So a state counts as a component that a run stays in, if there is no duty.
+//! states without the goal. It is fair exactly if, for each obligation, the component has a step
+//! that meets it, or a state in which it is disabled; then a run that goes through the whole
+//! component infinitely often is fair, too (Emerson and Lei, "Modalities for model checking",
+//! 1987). A run may also end. So a state without obligations counts as a component that a run stays
+//! in.
 //!
-//! An action that says `fairly` must happen even if it is possible only again and again (strong
-//! fairness). So a run can stay only in a component that has a step that does it, or no state in
-//! which it is possible. Where losses are fair, the same is true of arrivals: of the messages with
-//! one name from one actor to another, some arrive if they are under way again and again.
+//! An action that says `fairly` must happen even if it is enabled only intermittently (strong
+//! fairness). So a run can stay only in a component that has a step that performs it, or no state
+//! in which it is enabled. Where losses are fair, the same is true of arrivals: of the messages
+//! with one name from one actor to another, some arrive if they are in flight infinitely often.
 //!
-//! If the goal must hold for ever from some point on (`eventually always`), it may be there in
-//! between: the run ends up in any fair component with a state in which the goal is missing.
+//! If the goal must hold forever from some point on (`eventually always`), it may be true in
+//! between: the run ends up in any fair component with a state in which the goal is false.
 //!
-//! Where channels lose nothing, the same graph also shows what stays possible.
+//! Where channels lose nothing, the same graph also decides `possible` claims.
 //!
 //! # Which reductions are sound
 //!
@@ -59,71 +60,71 @@ use std::collections::{BinaryHeap, VecDeque};
 
 /// How many states are visited between two progress reports.
 const ROUND: usize = 4_096;
-/// How many steps are looked at to find a loop that is easy to follow.
+/// How many steps are examined in search of a shorter counterexample, before the best one so far is
+/// reported.
 const LOOKED_MAX: usize = 20_000_000;
-/// Instead of a state: none.
+/// Stands for "none" in arrays of states, distances, components and obligations.
 const NONE: u32 = u32::MAX;
 
-/// Something that must not be put off for ever while it is possible.
+/// A step that a fair run cannot postpone forever while it is enabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Duty {
-    /// This message arrives or gets lost, or one that is identical.
+    /// This message, or an identical one, arrives or gets lost.
     Arrival(u32),
     /// Some message with this name arrives from one actor at another. Losses do not count.
     Delivery(ActorId, ActorId, MessageId),
-    /// An actor does this action, which does not wait for a click.
+    /// An actor performs this action, which does not wait for a click.
     Action(usize, u8),
-    /// An actor handles a message that waits.
+    /// An actor handles a queued message.
     Handling(usize),
 }
 
 /// A step from one state to another.
 struct GraphStep {
     to: u32,
+    /// Whether it is a crash or a loss.
     is_fault: bool,
-    /// Whether it is neither a crash nor a restart.
+    /// Whether it can be part of a loop: crashes and restarts stop at some point.
     may_repeat: bool,
-    /// The number of the duty that it does; [`NONE`] if that may be put off for ever.
+    /// The id of the obligation that it meets; [`NONE`] if the step may be postponed forever.
     duty: u32,
 }
 
-/// All states, in the order of their distance from the start, and the steps between them.
+/// The whole state graph, with its states in breadth-first order.
 struct Graph<'a> {
     model: Model<'a>,
     rows: Visited,
-    /// For each state in which runs begin, the moves that choose its first values. These states
-    /// come first.
+    /// For each initial state, the moves that choose its initial values. These states come first.
     begun: Vec<Vec<Move>>,
-    /// For each state, the one from which it was first reached; for those in which runs begin,
-    /// itself.
+    /// For each state, the one from which it was first reached; for an initial state, itself.
     parents: Vec<u32>,
     depths: Vec<u32>,
     steps: Vec<GraphStep>,
-    /// For each state, the position of its first step.
+    /// For each state, the index of its first step in `steps`. An extra entry marks the end.
     first: Vec<usize>,
     duties: FxHashMap<Duty, u32>,
     fair_losses: bool,
-    /// The duties that must be done even if they are possible only again and again.
+    /// The obligations that must be met even if they are enabled only intermittently.
     strong: FxHashSet<u32>,
 }
 
-/// A member that a claim names.
+/// A claim for one binding of its quantified variables, evaluated in every state.
 struct Member {
     of: Vec<Value>,
-    /// For each state, whether the goal is missing.
+    /// For each state, whether the goal is false.
     missing: Vec<bool>,
-    /// For each state, whether a run may stay in it without keeping the claim: where the goal is
-    /// missing or, if the goal must last, anywhere.
+    /// For each state, whether a counterexample may stay in it: where the goal is false or, if the
+    /// goal must last, anywhere.
     open: Vec<bool>,
     /// For each state, whether the goal must hold there or later.
     asked: Vec<bool>,
 }
 
-/// A way through the graph: states, and the position of the step from each of them.
+/// A path through the graph: states, each with the index of the step taken from it.
 type Way = Vec<(u32, usize)>;
 
 /// Checks all `eventually` claims. They are undecided if there are too many states. Messages may
-/// get lost if the question has losses; if these are fair, some arrive in the end.
+/// get lost if the specification allows losses; with `fair_losses`, some arrive in the end.
 pub fn search(
     question: &Question<'_>,
     fair_losses: bool,
@@ -157,19 +158,19 @@ pub fn search(
     }
 }
 
-/// Whether all of it happens; `false` if there are too many states to tell.
+/// Checks all `eventually` claims. Returns `false` if there are too many states to decide them.
 ///
 /// # Errors
 ///
-/// If something need not happen, with a run to a loop, and the loop.
+/// Returns a lasso if a goal need not be reached: a run to a loop, and the loop.
 fn happen(
     question: &Question<'_>,
     fair_losses: bool,
     bounds: Bounds,
     progress: &mut OnProgress<'_>,
 ) -> Result<bool, Counterexample> {
-    // A message that may get lost may as well stay in flight for ever, unless it has to arrive if
-    // it is sent again.
+    // A message that may get lost may as well stay in flight forever, unless resending it
+    // guarantees an arrival. In all other cases, every arrival has to be a transition.
     let loses_nothing = !question.faults.losses || fair_losses;
     let program = Program {
         loses_nothing,
@@ -220,7 +221,7 @@ fn happen(
 ///
 /// # Errors
 ///
-/// If a goal has become impossible, with a shortest run to such a state.
+/// Returns a shortest run to a state from which a goal has become unreachable.
 pub fn stays_possible(
     question: &Question<'_>,
     bounds: Bounds,
@@ -277,7 +278,7 @@ impl<'a> Graph<'a> {
         })
     }
 
-    /// Stores the states in which runs begin. Returns `false` if there are too many.
+    /// Stores the initial states. Returns `false` if there are too many.
     fn begin(&mut self, bounds: Bounds) -> Result<bool, Counterexample> {
         let question = self.model.question;
         let beginnings = Beginnings::of(question.rules, &question.start)?;
@@ -305,7 +306,7 @@ impl<'a> Graph<'a> {
         Ok(true)
     }
 
-    /// Visits every state. Returns `false` if there are too many.
+    /// Builds the graph breadth-first. Returns `false` if there are too many states.
     fn explore(
         &mut self,
         bounds: Bounds,
@@ -363,7 +364,7 @@ impl<'a> Graph<'a> {
         let _ = progress(at as u64, self.steps.len() as u64);
         Ok(true)
     }
-    /// The number of a duty, which may be new.
+    /// Interns an obligation, and returns its id.
     fn number_of(&mut self, duty: Duty) -> u32 {
         let next = number(self.duties.len());
         let number = *self.duties.entry(duty).or_insert(next);
@@ -376,10 +377,11 @@ impl<'a> Graph<'a> {
     /// The approximate size in bytes.
     fn bytes(&self) -> usize {
         let steps = self.steps.capacity() * size_of::<GraphStep>();
+        // Each state has 16 bytes in `parents`, `depths` and `step_offsets`.
         self.model.bytes() + self.rows.bytes() + steps + self.rows.len() * 16
     }
 
-    /// What an edge does that must not be put off for ever.
+    /// Returns the obligation that an edge meets, if any.
     fn duty(&self, edge: Edge) -> Option<Duty> {
         let table = &self.model.table;
         match edge {
@@ -396,13 +398,15 @@ impl<'a> Graph<'a> {
             }
 
             Edge::Receive(mut message, _) | Edge::Lose(mut message) => {
+                // A message's number changes as it moves up, so the first copy identifies the
+                // obligation.
                 while table.nearer(message) != message {
                     message = table.nearer(message);
                 }
                 Some(Duty::Arrival(message))
             }
 
-            // Readers may never click.
+            // Manual actions are not obligations, because readers may never click.
             Edge::Act(actor, id) if table.transition(id).handles => Some(Duty::Handling(actor)),
             Edge::Act(actor, id) => {
                 let rule = *table.transition(id).rules.first()?;
@@ -414,7 +418,7 @@ impl<'a> Graph<'a> {
         }
     }
 
-    /// Whether a duty is an action that says `fairly`, or an arrival where losses are fair.
+    /// Whether an obligation is an action that says `fairly`, or an arrival where losses are fair.
     fn is_strong(&self, duty: Duty) -> bool {
         let Duty::Action(actor, rule) = duty else {
             return matches!(duty, Duty::Delivery(..));
@@ -434,7 +438,7 @@ impl<'a> Graph<'a> {
             .filter(|duty| *duty != NONE)
     }
 
-    /// For each state, whether a condition holds.
+    /// Returns, for each state, whether a condition holds for all bindings.
     fn holds(&self, condition: &Condition) -> Result<Vec<bool>, Counterexample> {
         let mut all = Vec::new();
         for state in 0..number(self.rows.len()) {
@@ -444,8 +448,8 @@ impl<'a> Graph<'a> {
         Ok(all)
     }
 
-    /// Whether an action by hand is possible in a state, but not in this search: it may lead
-    /// anywhere.
+    /// Whether the bound on clicks blocks a manual action in a state. That action might lead to the
+    /// goal, so the state must not be reported.
     fn lacks_clicks(&self, state: u32) -> bool {
         let Model { table, layout, .. } = &self.model;
         let row = self.rows.row(state as usize);
@@ -457,7 +461,7 @@ impl<'a> Graph<'a> {
         !self.model.may_click(row) && (0..table.actors()).any(waits)
     }
 
-    /// The states from which steps other than crashes and losses lead to one of these.
+    /// Extends a set of states by all that can reach it without crashes and losses.
     fn leading_to(&self, mut leads: Vec<bool>) -> Vec<bool> {
         let mut before: Vec<Vec<u32>> = vec![Vec::new(); leads.len()];
         for state in 0..number(leads.len()) {
@@ -478,7 +482,7 @@ impl<'a> Graph<'a> {
         leads
     }
 
-    /// The members that a claim names, and where the goal is missing for them.
+    /// Evaluates a claim in every state, for each binding of its quantified variables.
     fn members(&self, claim: &Claim) -> Result<Vec<Member>, Counterexample> {
         let mut all: Vec<Member> = Vec::new();
 
@@ -509,7 +513,7 @@ impl<'a> Graph<'a> {
         Ok(all)
     }
 
-    /// Whether a condition holds in a state, for each member that it names.
+    /// Returns whether a condition holds in a state, for each binding of its quantified variables.
     fn values(
         &self,
         condition: &Condition,
@@ -529,8 +533,9 @@ impl<'a> Graph<'a> {
         Ok(all)
     }
 
-    /// A run that stays in states that are `open` once the goal has been asked for, and in which it
-    /// is missing again and again; and the number of the run's moves before the loop in which it
+    /// Finds a short fair run that, once the goal is demanded, stays in the states allowed by
+    /// `may_stay`, and lacks the goal infinitely often. Returns its moves, and how many of them
+    /// come before the loop.
     fn endless(&self, member: &Member) -> Option<(Vec<Move>, usize)> {
         let waiting = Waiting::of(self, &member.open, &member.asked);
         let components = self.lasting_components(&waiting);
@@ -538,6 +543,8 @@ impl<'a> Graph<'a> {
 
         let mut best: Option<(u32, Way)> = None;
         let mut looked = 0;
+        // States come in order of distance, so once that alone reaches the length of the best
+        // lasso, no later one can be shorter.
         for state in &waiting.order {
             let distance = waiting.distances[*state as usize];
             let length =
@@ -567,7 +574,8 @@ impl<'a> Graph<'a> {
         moves.extend(self.moves(&round));
         Some((moves, from))
     }
-    /// The components without the states that a run cannot return to for ever.
+    /// Returns the components that remain after removing the states which a strongly fair run
+    /// cannot visit infinitely often.
     fn lasting_components(&self, waiting: &Waiting) -> Vec<u32> {
         let mut left_out = vec![false; self.rows.len()];
         loop {
@@ -582,9 +590,9 @@ impl<'a> Graph<'a> {
         }
     }
 
-    /// The states that a run in one of these components cannot return to for ever: there, something
-    /// is possible that must then be done, and it leads out of the component. Without these states,
-    /// the rest may fall apart into smaller components (Emerson and Lei, as above).
+    /// Returns the states that a run in one of these components cannot visit infinitely often: a
+    /// strong obligation is enabled there, and no step inside the component meets it. Without these
+    /// states, the rest may fall apart into smaller components (Emerson and Lei, as above).
     fn denied(&self, components: &[u32]) -> Vec<u32> {
         if self.strong.is_empty() {
             return Vec::new();
@@ -605,9 +613,9 @@ impl<'a> Graph<'a> {
         states.filter(is_denied).map(|(state, _)| state).collect()
     }
 
-    /// The strongly connected components of the states that a run may stay in, without those that
-    /// are left out and without faults: for each state, the number of its component (Tarjan,
-    /// "Depth-first search and linear graph algorithms", 1972).
+    /// Returns the strongly connected component of each pending state, ignoring excluded states,
+    /// crashes and restarts (Tarjan, "Depth-first search and linear graph algorithms", 1972). An
+    /// explicit stack replaces recursion, because paths can be very long.
     fn components(&self, waiting: &Waiting, left_out: &[bool]) -> Vec<u32> {
         let count = self.rows.len();
         let mut components = vec![NONE; count];
@@ -643,6 +651,7 @@ impl<'a> Graph<'a> {
                     if numbers[to] == NONE {
                         path.push((step.to, 0));
                     } else if components[to] == NONE {
+                        // Visited but in no component yet, so it is still on the stack.
                         lowest[at] = lowest[at].min(numbers[to]);
                     }
                     continue;
@@ -669,8 +678,8 @@ impl<'a> Graph<'a> {
         components
     }
 
-    /// For each component, whether a run can stay in it for ever: each duty is done in it, or is
-    /// not possible in one of its states.
+    /// Returns, for each component, whether a weakly fair run can stay in it forever: each
+    /// obligation is met inside it, or is disabled in one of its states.
     fn fair(&self, components: &[u32]) -> Vec<bool> {
         let mut members: Vec<Vec<u32>> = Vec::new();
         for (state, component) in (0..).zip(components) {
@@ -682,8 +691,8 @@ impl<'a> Graph<'a> {
         }
 
         let is_fair = |members: &Vec<u32>| {
-            // For each duty, in how many states it is possible, the last of them, and whether it is
-            // done.
+            // For each obligation: in how many states it is enabled, the last such state (so that
+            // each counts once), and whether a step inside the component meets it.
             let mut possible: FxHashMap<u32, (usize, u32, bool)> = FxHashMap::default();
             for state in members {
                 let steps = self.steps_of(*state).iter();
@@ -702,12 +711,14 @@ impl<'a> Graph<'a> {
         members.iter().map(is_fair).collect()
     }
 
-    /// A short way from a state of a fair component back to it on which nothing is put off.
+    /// Builds a short fair loop through `start`, which must be in a fair component. It greedily
+    /// walks to the nearest step that meets or disables an unmet obligation, and finally back to
+    /// `start`.
     fn round(&self, start: u32, components: &[u32], looked: &mut usize) -> Way {
         let mut way = Way::new();
         let mut at = start;
-        // What is possible in all states so far, and not done; and what must be done because it is
-        // possible somewhere in the component.
+        // The obligations that were enabled in all states so far and not met, and the strong ones
+        // that are enabled anywhere in the component.
         let mut owed: Vec<u32> = self.duties_of(start).collect();
         let is_strong = |duty: &u32| self.strong.contains(duty);
 
@@ -747,7 +758,8 @@ impl<'a> Graph<'a> {
         way
     }
 
-    /// The shortest way inside a component that ends with a step that `helps`.
+    /// Returns the shortest path inside a component that ends with a step for which `is_target`
+    /// holds.
     fn nearest(
         &self,
         from: u32,
@@ -784,7 +796,7 @@ impl<'a> Graph<'a> {
         unreachable!("in a fair component, each duty is done somewhere, or is not possible")
     }
 
-    /// The moves from the start to a state.
+    /// Returns the moves of a shortest run to a state.
     fn moves_to(&self, state: u32) -> Vec<Move> {
         let states = path(state, &self.parents);
         let mut moves = self.begun[states[0] as usize].clone();
@@ -792,7 +804,7 @@ impl<'a> Graph<'a> {
         moves
     }
 
-    /// The way through these states, one after another.
+    /// Returns the path that visits these states in order.
     fn through(&self, states: &[u32]) -> Way {
         let step = |pair: &[u32]| {
             let nth = self
@@ -817,17 +829,20 @@ impl<'a> Graph<'a> {
     }
 }
 
-/// The states in which a goal is missing since it was asked for.
+/// The states in which a goal is pending, with a shortest run to each: one in which the goal was
+/// demanded, and which has stayed in the states allowed by `may_stay` ever since.
 struct Waiting {
     /// These states, in the order of their distance from the start.
     order: Vec<u32>,
     /// For each state, the length of the shortest such run; [`NONE`] if there is none.
     distances: Vec<u32>,
-    /// For each state, the one before it on this run; itself, if that is where it was asked for.
+    /// For each state, its predecessor on that run; itself, if the goal was demanded there.
     before: Vec<u32>,
 }
 
 impl Waiting {
+    /// Runs Dijkstra's algorithm from all states that demand the goal. Each of them starts at its
+    /// own depth, so a plain breadth-first search would not do.
     fn of(graph: &Graph<'_>, open: &[bool], asked: &[bool]) -> Waiting {
         let count = open.len();
         let mut waiting = Waiting {
@@ -861,7 +876,7 @@ impl Waiting {
         waiting
     }
 
-    /// The moves from the start to a state.
+    /// Returns the moves of a shortest run that reaches a state with the goal pending.
     fn moves_to(&self, graph: &Graph<'_>, state: u32) -> Vec<Move> {
         let states = path(state, &self.before);
         let mut moves = graph.moves_to(states[0]);
@@ -870,7 +885,8 @@ impl Waiting {
     }
 }
 
-/// The states on the way to one, if `before` has the state before each; for the first, itself.
+/// Follows parent links from a state to a root, which is its own parent. Returns the states from
+/// the root on.
 fn path(state: u32, before: &[u32]) -> Vec<u32> {
     let mut states = vec![state];
     let mut at = state;

@@ -9,40 +9,40 @@ use simulation::moves::Move;
 use simulation::world::World;
 use std::collections::BTreeMap;
 
-/// The number of parts of the set of visited states: each part fits a CPU cache, and one thread
+/// The number of shards of the visited set. Each shard fits a CPU cache, and one thread at a time
 /// fills it.
 pub const PARTS: usize = 64;
 
-/// A visited state: its position in its part, times the number of parts, plus the part.
+/// Identifies a visited state: its index in its shard, times the number of shards, plus the shard.
 pub type StateId = u32;
 
-/// All visited states.
+/// The explored part of the state space.
 pub struct Explored<'a> {
     /// The transitions between states.
     pub model: Model<'a>,
-    /// The states, in parts that different threads may write.
+    /// The states, in shards that different threads may write.
     pub parts: Vec<VisitedPart>,
-    /// The states in which runs begin, each with the permutation that sorts their actors, and with
-    /// the moves that choose their first values.
+    /// The initial states, each with the permutation that sorts its actors and the moves that
+    /// choose its initial values.
     pub first: BTreeMap<StateId, (usize, Vec<Move>)>,
-    /// For each level, where it begins in each part.
+    /// For each level, the index at which it starts in each shard.
     pub levels: Vec<Vec<usize>>,
 }
 
-/// A part of the set of visited states.
+/// A shard of the visited set.
 pub struct VisitedPart {
     /// The states.
     pub rows: Visited,
-    /// For each state, the one that it was first found from; for those in which runs begin, itself.
+    /// For each state, the one from which it was first reached; for an initial state, itself.
     pub parents: Vec<StateId>,
 }
 
 impl<'a> Explored<'a> {
-    /// No states visited yet.
+    /// Creates an empty state space.
     ///
     /// # Errors
     ///
-    /// If a rule causes a runtime error at the start.
+    /// Fails if the initial state cannot be interned.
     pub fn new(question: &'a Question<'a>) -> Result<Explored<'a>, RuntimeError> {
         let model = Model::new(question)?;
         let part = || VisitedPart {
@@ -58,7 +58,7 @@ impl<'a> Explored<'a> {
         })
     }
 
-    /// The current length of each part.
+    /// Returns the current length of each shard.
     pub fn ends(&self) -> Vec<usize> {
         self.parts.iter().map(|part| part.rows.len()).collect()
     }
@@ -68,7 +68,7 @@ impl<'a> Explored<'a> {
         self.levels.len()
     }
 
-    /// The states of a level, always in the same order.
+    /// Returns the states at a distance from the start, always in the same order.
     pub fn level(&self, nth: usize) -> Vec<StateId> {
         let ends = self
             .levels
@@ -83,7 +83,7 @@ impl<'a> Explored<'a> {
         states
     }
 
-    /// Works out what was missing, and widens every row if necessary.
+    /// Computes a missing cache entry, and widens every row if necessary.
     pub fn fill(&mut self, miss: Miss) -> Result<(), RuntimeError> {
         if self.model.fill(miss)? {
             self.widen();
@@ -91,7 +91,7 @@ impl<'a> Explored<'a> {
         Ok(())
     }
 
-    /// Adds a state in which runs begin after these moves. Returns `None` if it is there already.
+    /// Adds the initial state that these moves lead to. Returns `None` if it is already there.
     pub fn begin(
         &mut self,
         world: &World,
@@ -126,7 +126,7 @@ impl<'a> Explored<'a> {
         row(&self.parts, state)
     }
 
-    /// The state that `state` was first found from; for a state in which runs begin, itself.
+    /// Returns the state from which `state` was first reached; for an initial state, itself.
     pub fn parent(&self, state: StateId) -> StateId {
         self.parts[state as usize % PARTS].parents[state as usize / PARTS]
     }
@@ -147,13 +147,14 @@ pub fn id(part: usize, nth: usize) -> StateId {
     u32::try_from(nth * PARTS + part).expect("a search stops before it has so many")
 }
 
-/// The part that a state belongs to, from bits of the hash that the table inside a part does not
-/// use.
+/// Returns the shard for a hash. It uses high bits, because the table inside a shard uses the low
+/// 32.
 #[inline]
 pub fn part_of(hash: u64) -> usize {
     (hash >> 40) as usize % PARTS
 }
 
+/// Returns the row of a state. Borrows only the shards, unlike [`StateSpace::row`].
 #[inline]
 pub fn row(parts: &[VisitedPart], state: StateId) -> &[u64] {
     parts[state as usize % PARTS]

@@ -1,4 +1,4 @@
-//! What a search has found.
+//! The output of a search: statistics, reached goals, outcomes and counterexamples.
 
 use crate::growth::{Growth, Unbounded};
 use protocol::evaluate::RuntimeError;
@@ -9,23 +9,23 @@ use simulation::moves::Move;
 use simulation::timeline::Event;
 use std::collections::BTreeMap;
 
-/// What a search has found.
+/// Everything that a search has found.
 #[derive(Clone, Debug, Default)]
 pub struct Finding {
-    /// The number of distinct states; for random walks or runs on a clock, the number of these.
+    /// The number of distinct states, random walks or timed runs, depending on `unit`.
     pub states: u64,
-    /// What these are.
+    /// The unit of `states`.
     pub counted: Unit,
-    /// The number of steps between them; for walks and runs, of all steps.
+    /// The number of transitions between the states; for walks and runs, the total number of steps.
     pub transitions: u64,
     /// The greatest distance of a state from the start; for walks and runs, the length of the
     /// longest.
     pub depth: u32,
     /// Whether every state was visited. If not, all states up to `depth` were.
     pub complete: bool,
-    /// A run that breaks a claim.
+    /// A run that violates a claim or causes a runtime error.
     pub broken: Option<Counterexample>,
-    /// The goals that were reached, each with a run; for runs on a clock, the run is empty.
+    /// The goals that were reached, each with a witness run; timed runs leave it empty.
     pub goals: BTreeMap<ClaimId, Vec<Move>>,
     /// How runs can end, and in how many states; for walks and runs, how many ended that way.
     pub outcomes: BTreeMap<String, u64>,
@@ -33,15 +33,15 @@ pub struct Finding {
     pub state_bytes: usize,
     /// The approximate size of the whole search in bytes.
     pub bytes: usize,
-    /// The claims that could not be decided, because too many states follow from one that was seen.
+    /// The claims that could not be decided within the limits.
     pub undecided: Vec<ClaimId>,
-    /// What grew, if the search did not finish.
+    /// How many distinct values registers and messages took, if the search did not finish.
     pub growth: Option<Growth>,
-    /// What grows without end, if the search stopped because of it.
+    /// The cause of an infinite state space, if the search stopped because of one.
     pub unbounded: Option<Unbounded>,
 }
 
-/// What a search counts.
+/// The unit in which a search counts its work.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Unit {
     /// Distinct states.
@@ -49,44 +49,44 @@ pub enum Unit {
     States,
     /// Random walks.
     Walks,
-    /// Runs on a clock.
+    /// Timed runs.
     Runs,
 }
 
-/// A run that breaks a claim, or causes a runtime error.
+/// A run that violates a claim or causes a runtime error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counterexample {
-    /// What is wrong at its end.
+    /// The violation at its end.
     pub violation: Violation,
-    /// Its moves, unless it is a run on a clock.
+    /// Its moves, unless it is a timed run.
     pub moves: Vec<Move>,
-    /// The events of a run on a clock.
+    /// Its events, if it is a timed run.
     pub events: Vec<Event>,
-    /// If something must happen eventually, but need not: how it never does.
+    /// For an `eventually` claim, how the run continues forever without the goal.
     pub endless: Option<Endless>,
 }
 
-/// What is wrong with a run.
+/// The reason why a run is a counterexample.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Violation {
-    /// It breaks a claim: with its last state or step, or because of what can follow.
+    /// It violates a claim: in its last state or step, or by what can follow.
     Claim(ClaimId),
     /// A rule or a claim causes a runtime error.
     Error(RuntimeError),
 }
 
-/// How a run goes on for ever without something that must eventually happen.
+/// The infinite part of a counterexample to an `eventually` claim.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Endless {
-    /// The members for which it does not happen, if the claim names any.
+    /// The values of the claim's quantified variables for which the goal is never reached.
     pub members: Vec<Value>,
-    /// The number of moves before those that repeat. If these are all, nothing has to happen any
-    /// more.
+    /// The number of moves before the loop. If that is all of them, the run stops there, because
+    /// nothing more has to happen.
     pub repeats_from: usize,
 }
 
 impl Counterexample {
-    /// These moves lead to this violation.
+    /// Creates a counterexample from the moves that lead to a violation.
     pub fn new(violation: Violation, moves: Vec<Move>) -> Counterexample {
         Counterexample {
             violation,
@@ -96,7 +96,7 @@ impl Counterexample {
         }
     }
 
-    /// After these moves, a rule or a claim causes this error.
+    /// Creates a counterexample from the moves that lead to a runtime error.
     pub fn error(error: RuntimeError, moves: Vec<Move>) -> Counterexample {
         Counterexample::new(Violation::Error(error), moves)
     }
@@ -116,7 +116,7 @@ impl From<RuntimeError> for Counterexample {
 }
 
 impl Finding {
-    /// Adds what another thread has found in runs of its own.
+    /// Adds the counts, goals and outcomes from another thread's runs.
     pub fn add(&mut self, other: Finding) {
         self.states += other.states;
         self.transitions += other.transitions;

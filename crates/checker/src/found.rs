@@ -1,35 +1,35 @@
-//! The successors that the threads of a search find in a batch of states, before they are stored.
+//! Buffers the successors that threads find for a batch of states, until they are stored.
 //!
-//! Most of them are known already. It is slow to read what another core has just written, so with
-//! several threads, each one first drops the successors that were known before the batch. Only then
-//! do the threads store the rest.
+//! Most of them have been visited already. Reading what another core has just written is slow, so
+//! with several threads, each one first drops the successors that were visited before the batch.
+//! Only then do the threads store the rest.
 
 use crate::visited::Visited;
 
-/// How many states are looked for at a time, while the processor waits for memory.
+/// How many lookups are prefetched at a time.
 const FETCHED: usize = 16;
 
-/// The position of a step: that of its state in the batch, and its own among the steps from that
-/// state.
+/// The position of a step in the deterministic order of a search: the index of its source state in
+/// the batch, and its index among the edges of that state.
 pub type Order = (u32, u32);
-/// An order behind all others.
+/// A position after all others.
 const LAST: Order = (u32::MAX, u32::MAX);
 
-/// The successors that one thread has found for one part of the visited states, in their order.
+/// The successors that one thread has found for one shard of the visited states, in order.
 #[derive(Default)]
 pub struct Found {
     rows: Vec<u64>,
     steps: Vec<FoundStep>,
 }
 
-/// The step to a successor.
+/// The data that accompanies the row of a successor.
 #[derive(Clone, Copy)]
 pub struct FoundStep {
     /// The hash of the successor.
     pub hash: u64,
-    /// The position of the step.
+    /// The position of the step that leads to it.
     pub order: Order,
-    /// The claims that have to be checked if the successor is new.
+    /// A bit mask of the groups of claims to check if the successor is new.
     pub touched: u64,
 }
 
@@ -41,7 +41,7 @@ impl Found {
         self.steps.push(step);
     }
 
-    /// Removes the successors that are known already.
+    /// Removes the successors that have been visited already.
     pub fn forget_known(&mut self, known: &Visited) {
         let width = known.width();
         let mut kept = 0;
@@ -63,7 +63,7 @@ impl Found {
         self.rows.truncate(kept * width);
     }
 
-    /// Reads what is needed to look for the next successors.
+    /// Prefetches the lookups for the successors from `start` on.
     #[inline]
     fn fetch(&self, nth: usize, known: &Visited) {
         known.fetch(self.steps[nth..].iter().take(FETCHED).map(|step| step.hash));
@@ -76,8 +76,8 @@ impl Found {
     }
 }
 
-/// Stores what the threads have found, in the order of the batch. Calls `is_new` with each state
-/// that was not known, with its number and its row.
+/// Merges the threads' successors into `visited` in the order of their steps, so that indices do
+/// not depend on the threads. Calls `on_new` with each new state's data, index and row.
 pub fn store(
     found: &[&Found],
     visited: &mut Visited,

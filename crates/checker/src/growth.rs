@@ -1,4 +1,4 @@
-//! Summarises what grew in a search: how many different values each register and each message took.
+//! Explains why a state space is large: counts the distinct values of each register and message.
 
 use crate::transitions::Transitions;
 use protocol::program::MessageId;
@@ -6,36 +6,36 @@ use protocol::value::Value;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The number of different values found.
+/// The number of distinct values that a search has found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Growth {
-    /// For each register, by role and position.
+    /// For each register, by role and index.
     pub registers: BTreeMap<(usize, usize), usize>,
     /// For each message: the number of different contents.
     pub messages: BTreeMap<MessageId, usize>,
 }
 
-/// What grows without end, and why.
+/// The cause of an infinite state space.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Unbounded {
-    /// What grows.
+    /// The thing that grows without bound.
     pub what: Grows,
     /// The role and the rule that make it grow.
     pub by: (usize, usize),
-    /// Whether somebody has to click each time.
+    /// Whether each round of growth needs a click.
     pub clicks: bool,
 }
 
-/// Something that grows.
+/// Something that grows without bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Grows {
     /// A register of a role.
     Register(usize, usize),
-    /// The number of messages of this name that are under way.
+    /// The number of messages with this name that are in flight.
     Messages(MessageId),
 }
 
-/// Counts the values found so far.
+/// Counts the distinct values among the interned local states and messages.
 pub fn of(table: &Transitions<'_>) -> Growth {
     let mut registers = BTreeMap::new();
     for (role, described) in table.program().roles.iter().enumerate() {

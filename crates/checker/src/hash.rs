@@ -1,5 +1,6 @@
-//! The hash that decides in which order a search does things. It is that of `rustc-hash` on a
-//! machine with 64 bits, and the same on all others, so that a page finds the same runs.
+//! A hash that is the same on every platform. Hashes decide the order of a search, so this makes
+//! WebAssembly find the same runs as a native build. It equals `rustc-hash` on 64-bit machines, and
+//! its multiplier and rotation come from there.
 
 use std::hash::Hasher;
 

@@ -1,7 +1,7 @@
 //! Finds the interchangeable actors of a cast: those whose names make no difference to any rule or
 //! claim.
 //!
-//! [`crate::checker`] explains why this is sound.
+//! The [crate documentation](crate) explains why it is sound to permute them.
 
 use crate::hash::SameHasher;
 use crate::local::{InFlight, LocalState};
@@ -17,22 +17,22 @@ use protocol::visit;
 use simulation::world::{Envelope, World};
 use std::hash::Hasher;
 
-/// The maximum number of permutations of a cast. Roles that would exceed it are not permuted.
+/// The maximum number of permutations of a cast: 6!. Classes that would exceed it are not permuted.
 const PERMUTATIONS_MAX: usize = 720;
 /// The maximum number of interchangeable actors in a role.
 pub const BLOCK_MAX: usize = 6;
 
-/// Which actors of a cast are interchangeable.
+/// The classes of interchangeable actors in a cast.
 #[derive(Clone, Debug)]
 pub struct Blocks {
-    /// Each block holds actors of one role, in their order.
+    /// Each class holds actors of one role, in ascending order.
     pub blocks: Vec<Vec<usize>>,
-    /// The block of each actor, if it has one.
+    /// The class of each actor, if it has one.
     pub of: Vec<Option<usize>>,
 }
 
 impl Blocks {
-    /// No actors are interchangeable.
+    /// Creates a value in which no actors are interchangeable.
     pub fn none(cluster: &Cluster) -> Blocks {
         Blocks {
             blocks: Vec::new(),
@@ -40,7 +40,7 @@ impl Blocks {
         }
     }
 
-    /// The actors whose numbers no rule and no claim uses, and which are alike at the start.
+    /// Groups the actors whose numbers no rule or claim uses, and which are alike in `start`.
     pub fn of(program: &Program, cluster: &Cluster, start: &World) -> Blocks {
         let mut all = Blocks::none(cluster);
         let Some(numbered) = numbered(program) else {
@@ -82,12 +82,12 @@ impl Blocks {
         all
     }
 
-    /// The block of an actor, if it is interchangeable with others.
+    /// Returns the class of an actor, if it is interchangeable with others.
     pub fn block(&self, actor: usize) -> Option<usize> {
         self.of[actor]
     }
 
-    /// A hash of a local state that stays the same when actors are permuted.
+    /// Hashes a local state so that permuting actors does not change the hash.
     pub fn local_shape(&self, local: &LocalState) -> u64 {
         let mut hasher = SameHasher::default();
         for value in &local.registers {
@@ -102,7 +102,7 @@ impl Blocks {
         hasher.finish()
     }
 
-    /// A hash of a message that stays the same when actors are permuted.
+    /// Hashes a message so that permuting actors does not change the hash.
     pub fn message_shape(&self, message: &InFlight) -> u64 {
         let mut hasher = SameHasher::default();
         self.value_shape(&Value::Actor(message.from), &mut hasher);
@@ -119,6 +119,8 @@ impl Blocks {
         }
     }
 
+    /// Hashes a value, with each interchangeable actor replaced by its class. The constants from 0
+    /// to 10 are tags that tell the kinds of values apart.
     fn value_shape(&self, value: &Value, hasher: &mut SameHasher) {
         let block = |actor: ActorId| self.of[usize::from(actor.0)];
         match value {
@@ -136,6 +138,8 @@ impl Blocks {
             },
 
             Value::Set(set) => {
+                // Actors without a class count by identity; of the others, only how many each class
+                // has.
                 let fixed = members(*set).filter(|member| block(*member).is_none());
                 hasher.write_u64(fixed.fold(5, |bits, member| bits | 1 << member.0 << 1));
                 for (nth, _) in self.blocks.iter().enumerate() {
@@ -158,8 +162,7 @@ impl Blocks {
                 }
             }
 
-            // Which actor of a block has which place is ignored: the hashes of the places are added
-            // up.
+            // Adding up the hashes of the entries ignores which actor of a class has which entry.
             Value::Table(first, all) => {
                 let mut sum = 10u64;
                 for (actor, entry) in (first.0..).map(ActorId).zip(all) {
@@ -174,7 +177,7 @@ impl Blocks {
     }
 }
 
-/// A value after a permutation of the actors.
+/// Applies a permutation of the actors to a value.
 pub fn permuted(value: &Value, who: &[u8]) -> Value {
     let whom = |actor: ActorId| ActorId(who[usize::from(actor.0)]);
     match value {
@@ -185,8 +188,7 @@ pub fn permuted(value: &Value, who: &[u8]) -> Value {
         Value::List(list) => Value::List(list.iter().map(|entry| permuted(entry, who)).collect()),
         Value::Record(all) => Value::Record(all.iter().map(|entry| permuted(entry, who)).collect()),
 
-        // Actors are swapped only with others of their role, which have a place in the table as
-        // well.
+        // Actors are swapped only with others of their role, which also have an entry in the table.
         Value::Table(first, all) => {
             let mut moved = all.clone();
             for (nth, entry) in (first.0..).zip(all) {
@@ -199,7 +201,7 @@ pub fn permuted(value: &Value, who: &[u8]) -> Value {
     }
 }
 
-/// A message after a permutation of the actors.
+/// Applies a permutation of the actors to a message.
 pub fn permuted_message(message: &Message, who: &[u8]) -> Message {
     let carries = message.carries.iter();
     Message {
@@ -216,10 +218,10 @@ fn are_alike(world: &World, is_in_order: bool, one: usize, other: usize) -> bool
     seen(world, is_in_order, &who) == as_it_is
 }
 
-/// A world after a permutation of the actors.
+/// A world after a permutation of the actors, in a form that can be compared.
 #[derive(PartialEq)]
 struct PermutedWorld {
-    /// Whether each actor is up, which first values are still open, and its registers.
+    /// Whether each actor is up, which initial values are still open, and its registers.
     actors: Vec<(bool, Vec<RegisterId>, Registers)>,
     messages: Vec<PermutedMessage>,
 }
@@ -240,7 +242,7 @@ fn seen(world: &World, is_in_order: bool, who: &[u8]) -> PermutedWorld {
             .iter()
             .map(|value| permuted(value, who))
             .collect();
-        // All values are tried, so it does not matter which one comes first.
+        // The search tries every initial value, so the current one does not matter.
         for open in &actor.open {
             registers[*open] = Value::None;
         }
@@ -255,8 +257,8 @@ fn seen(world: &World, is_in_order: bool, who: &[u8]) -> PermutedWorld {
         message: permuted_message(&it.message, who),
     };
 
-    // The order of messages matters if they wait. If they are in flight, it matters only if their
-    // channel keeps order.
+    // The order of queued messages always matters. That of messages in flight matters only if
+    // channels keep order.
     let mut messages: Vec<PermutedMessage> =
         world.flying.iter().map(|it| sent(false, it)).collect();
     if is_in_order {
@@ -274,8 +276,8 @@ fn seen(world: &World, is_in_order: bool, who: &[u8]) -> PermutedWorld {
     PermutedWorld { actors, messages }
 }
 
-/// The roles whose actors' numbers matter, as bits. `None` if the text does not show whose number
-/// is used.
+/// Returns a bit mask of the roles whose actors' numbers matter. `None` if a number is used whose
+/// role the source does not show, or a loop depends on the order of its members.
 fn numbered(program: &Program) -> Option<u64> {
     let mut roles = 0;
     let mut is_clear = true;
@@ -285,7 +287,7 @@ fn numbered(program: &Program) -> Option<u64> {
             Expr::Function(Function::Number | Function::Next | Function::Previous, inner) => {
                 match **inner {
                     Expr::Me => roles |= 1 << nth,
-                    // The role of a neighbour is that of the actor beside it, which is seen, too.
+                    // A neighbour has the role of the inner actor, whose expression is visited too.
                     Expr::Function(Function::Next | Function::Previous, _) => {}
                     _ => is_clear = false,
                 }
@@ -326,17 +328,17 @@ fn numbered(program: &Program) -> Option<u64> {
     (is_clear && !is_ordered).then_some(roles)
 }
 
-/// Notes the roles of a set of which the first or the last member is taken: of several that are
-/// equally good, numbers decide. Returns `false` if the text does not show their role.
+/// Marks the role of a set whose first or last member is taken, because numbers break ties. Returns
+/// `false` if the source does not show the role.
 fn ranked(all: &Expr, roles: &mut u64) -> bool {
     let role = all.role_of_members();
     role.iter().for_each(|role| *roles |= 1 << role.0);
     role.is_some() || all.is_range()
 }
 
-/// The expressions in a sentence that calculate with numbers. Only mentioning a number changes
-/// nothing, but a calculation may cause a runtime error for one actor alone, such as a division by
-/// zero.
+/// Returns the expressions in a sentence that may calculate with the numbers of actors. Only
+/// mentioning a number changes nothing, but a calculation may cause a runtime error for one actor
+/// alone, such as a division by zero.
 fn reckoned(statement: &Statement) -> Vec<&Expr> {
     let Instruction::Say(parts) = &statement.does else {
         return Vec::new();
@@ -355,9 +357,9 @@ fn reckoned(statement: &Statement) -> Vec<&Expr> {
         .collect()
 }
 
-/// Notes the roles whose numbers a claim uses; `locals` holds the roles of the quantified actors,
-/// as far as the text shows them. Returns `false` if the claim uses the number of any other actor,
-/// such as one that a register holds.
+/// Marks the roles whose numbers a claim uses; `locals` holds the roles of the quantified actors,
+/// as far as the source shows them. Returns `false` if the claim uses the number of any other
+/// actor, such as one that a register holds.
 fn in_claim(expr: &Expr, locals: &mut Vec<Option<RoleId>>, roles: &mut u64) -> bool {
     match expr {
         Expr::Each(each, first, names, domain, body) => {

@@ -1,6 +1,7 @@
-//! A model checker. It searches the states that a protocol can reach: all of them for a small cast
-//! ([`breadth`]), or those on random walks for a large one ([`random`]). Protocols that depend on
-//! durations are checked by playing runs on a clock ([`timed`]).
+//! An explicit-state model checker. It explores the states that a protocol can reach: all of them
+//! for a small cast ([`breadth_first`]), or those on random walks for a large one
+//! ([`random_walk`]). Protocols that depend on durations are checked by simulating runs on a clock
+//! ([`timed`]).
 //!
 //! # What is searched
 //!
@@ -11,29 +12,29 @@
 //! ones: they are part of their receiver's local state until it crashes.
 //!
 //! A **transition** is one of these: a receiver handles a message; an actor performs an action
-//! whose guards hold; or, if the question asks for it, an actor crashes or restarts. A step that
+//! whose guards hold; or, if the search allows it, an actor crashes or restarts. A step that
 //! changes no register, sends nothing and is not a crash is not a transition. Time is ignored: an
-//! action that waits `after` some milliseconds may happen at any moment. In a scene that acts by
-//! itself, an actor goes on until it can do nothing more; that is a single transition, and its
+//! action that waits `after` some milliseconds may happen at any moment. With an automatic drive,
+//! an actor continues until it can do nothing more; that is a single transition, and its
 //! intermediate states are checked too. Where messages may arrive twice (`duplicates`), a delivered
 //! message stays in flight.
 //!
-//! An action can look at the registers of other actors, but only if it waits for a click or for
-//! time. So what an actor does at once depends on its own local state alone, and is remembered for
-//! that; what it does when it looks at others is remembered for the local states of all actors.
-//! Whoever is down has the registers that it had before the crash.
+//! An action can read the registers of other actors, but only if it waits for a click or for time.
+//! So what an actor does immediately depends on its own local state alone, and is cached by that
+//! state; actions that read other actors are cached by the local states of all actors. A crashed
+//! actor keeps the registers that it had before the crash.
 //!
-//! **Invariants** are checked in every state, and **step invariants** (`never decreases`, `never
-//! changes`, `never ends`) on every transition, rule by rule. **Goals** are recorded where they are
-//! first reached, in a state that a run can stop in, not in an intermediate one. Breadth-first
-//! search visits states in order of their distance from the start, so the first run that it finds
-//! to anything is a shortest one. What must stay **possible** is checked for all visited states
-//! (`possible.rs`). What must **eventually** happen is checked in a search of its own
-//! ([`eventually`]), which explains why it uses none of the reductions below.
+//! **Invariants** are checked in every state, and **step invariants** (`never decreases`,
+//! `never changes`, `never ends`) on every transition, rule by rule. **Goals** are recorded where
+//! they are first reached, in a state that a run can stop in, not in an intermediate one.
+//! Breadth-first search visits states in order of their distance from the start, so the first run
+//! that it finds to any state is a shortest one. **`possible`** claims are checked for all visited
+//! states (`possible.rs`). **`eventually`** claims get a search of their own ([`eventually`]),
+//! which explains why it uses none of the reductions below.
 //!
 //! **Outcomes** are taken from the states in which a run may end: no actor has to act any more, and
-//! the messages in flight have no effect or may get lost. A message may get lost where the question
-//! has losses, and where its receiver may crash. Otherwise it is certain to arrive; so there, if
+//! the messages in flight have no effect or may get lost. A message may get lost if the search
+//! allows losses, or if its receiver may crash. Otherwise it is certain to arrive; in that case, if
 //! the protocol has an outcome, the arrival of a message is a transition even if it has no effect.
 //! Without that transition, the message would stay in flight and could still take effect later,
 //! when its receiver has changed or restarted. A message that must arrive and may arrive twice has
@@ -69,14 +70,14 @@
 //!
 //! # Where runs are bounded
 //!
-//! A question may be about runs with only so many clicks, or in which a channel holds only so many
-//! messages ([`question::Within`]). The number of clicks is part of a state, and no permutation of
-//! actors changes it: a state that is reached with fewer clicks is another one, so nothing that can
-//! follow it is missed. If a channel may be full, each arrival and each loss makes room for another
-//! message. So all of them are transitions, even if they have no effect, a crash and a restart are
-//! two, and no dead message is removed.
+//! A search may be restricted to runs with a bounded number of clicks, or with channels of bounded
+//! capacity ([`spec::SearchBounds`]). The number of clicks is part of a state, and no permutation
+//! of actors changes it: a state that is reached with fewer clicks is a different state, so nothing
+//! that can follow it is missed. If a channel may be full, each arrival and each loss makes room
+//! for another message. So all of them are transitions, even if they have no effect, a crash and a
+//! restart are two, and no dead message is removed.
 //!
-//! A search that would never end is recognized by its runs ([`unbounded`]).
+//! An infinite state space is detected by finding a run that can be pumped ([`unbounded`]).
 //!
 //! # Why nothing is missed
 //!
@@ -113,11 +114,11 @@
 //! are two transitions, and an actor may stay down for any length of time. They are also two
 //! transitions where channels keep order or lose nothing, and messages do not get lost otherwise,
 //! because those that arrive while an actor is down are then the only ones that are lost; and where
-//! other actors are told of the crash (`on crash of p`), because they may act before it is back.
+//! others are notified of the crash (`on crash of p`), because they may act before it is back.
 //!
 //! **Interchangeable actors** ([`symmetry`]). Let a permutation rename the actors of some roles, in
-//! registers, sets, lists, records, places of tables, senders, receivers and the contents of
-//! messages, and let it map the start onto itself. If no rule, no first value and no claim depends
+//! registers, sets, lists, records, table entries, senders, receivers and the contents of
+//! messages, and let it map the start onto itself. If no rule, initial value or claim depends
 //! on names, a transition from one state to another exists if and only if it exists between the
 //! renamed states, and every claim has the same value in both: the permutation is an automorphism
 //! of the state graph. So one state of each orbit is enough (Ip and Dill, "Better verification
@@ -152,18 +153,18 @@
 //! permutation maps the start onto itself, the renamed run is a run too. (For verdicts and goals
 //! any permutation would do, because claims do not see names.)
 //!
-//! **Dead messages** ([`dead`]) are removed from a state. A message is dead if, at its receiver,
-//! each rule for it can never run again or only says something. A rule can never run again if it
-//! requires a carried number to be at least, more than, or equal to a register that is larger and
-//! is declared never to decrease; or if it requires a register to be `none` that is not `none` and
-//! is declared never to change. These declarations are step invariants of the same search: they
-//! hold up to the first step that breaks one, so until then the message is indeed dead, and that
-//! step is found and reported. The arrival of a dead message is not a transition in any later
-//! state, so the two states, with it and without it, have the same transitions for ever: they are
-//! bisimilar, and no claim can tell them apart. The same is true of a message whose only effect is
-//! answers to its sender, if each of them is dead on arrival. A message whose guards or sentences
-//! may cause a runtime error is never dead, because that is a mistake to be found. Where channels
-//! keep order, no message is removed: it blocks others, and its arrival is a transition.
+//! **Dead messages** ([`dead_messages`]) are removed from a state. A message is dead if, at its
+//! receiver, each rule for it can never run again or only says something. A rule can never run
+//! again if it requires a carried number to be at least, more than, or equal to a register that is
+//! larger and is declared never to decrease; or if it requires a register to be `none` that is not
+//! `none` and is declared never to change. These declarations are step invariants of the same
+//! search: they hold up to the first step that breaks one, so until then the message is indeed
+//! dead, and that step is found and reported. The arrival of a dead message is not a transition in
+//! any later state, so the two states, with it and without it, have the same transitions forever:
+//! they are bisimilar, and no claim can tell them apart. The same is true of a message whose only
+//! effect is replies to its sender, if each of them is dead on arrival. A message whose guards or
+//! sentences may cause a runtime error is never dead, because that error has to be found. Where
+//! channels keep order, no message is removed: it blocks others, and its arrival is a transition.
 //!
 //! We do not use partial-order reduction (Godefroid, "Partial-order methods for the verification of
 //! concurrent systems", 1996). A delivery may be explored alone only if no other step, now or
@@ -202,10 +203,10 @@ pub mod transitions;
 pub mod unbounded;
 mod visited;
 
-/// The seed of all random walks and of all runs on a clock.
+/// The seed of all random walks and timed runs. It is fixed so that results are reproducible.
 const SEED: u32 = 1;
 
-/// Searches for an answer to a question.
+/// Runs a search with the given method.
 pub fn search(
     question: &Question<'_>,
     method: Method,

@@ -10,7 +10,8 @@ pub struct LocalState {
     pub registers: Registers,
     /// Whether the actor is up.
     pub alive: bool,
-    /// The messages that have waited since the start, oldest first, with their senders.
+    /// The actor's inbox, oldest first, with senders. It holds the messages that were queued at the
+    /// start and, where channels keep order, those that have arrived since.
     pub waits: Vec<(ActorId, Message)>,
 }
 

@@ -1,8 +1,9 @@
-//! Turns a state into its successors: the states that one step leads to.
+//! The next-state relation: turns a state into its successors.
 //!
-//! Everything that is known is looked up, by several threads at once if need be. What is not known
-//! yet is a [`Miss`]; [`Model::fill`] works it out, and then the state is expanded again. As long
-//! as nothing is filled in, the same row gives the same successors on every thread.
+//! Expanding a state only reads caches, so several threads can do it at once. If an entry is
+//! absent, expansion fails with a [`CacheMiss`]; [`Model::resolve_miss`] computes the entry, and
+//! the state is expanded again. As long as no miss is resolved, a row has the same successors on
+//! every thread.
 
 use crate::dead::Dead;
 use crate::local::{InFlight, LocalState};
@@ -18,17 +19,17 @@ use simulation::world::{Envelope, World};
 use std::borrow::Cow;
 use std::collections::{BTreeSet, VecDeque};
 
-/// How many messages a row has room for at first, beyond those at the start.
+/// How many spare message bits a row gets, so that rows seldom have to be widened.
 const ROOM: usize = 64;
 
-/// A step from one state to another.
+/// An edge of the state graph. Its first field is the number of a message or the index of an actor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Edge {
     /// A message arrives and is handled.
     Receive(u32, TransitionId),
     /// The same, but the message stays in flight and may arrive again.
     ReceiveCopy(u32, TransitionId),
-    /// A message gets lost, if its arrival is always a step.
+    /// A message gets lost. Only messages whose every arrival is a transition have this edge.
     Lose(u32),
     /// An actor performs an action, or handles the message that has waited longest.
     Act(usize, TransitionId),
@@ -38,18 +39,18 @@ pub enum Edge {
     Restart(usize, TransitionId),
 }
 
-/// A protocol, a cast, and everything that is known about them.
+/// A protocol and a cast, with the caches needed to compute successors.
 pub struct Model<'a> {
-    /// The question that is searched.
+    /// The specification of the search.
     pub question: &'a Question<'a>,
     /// The local states, messages and transitions known so far.
     pub table: Transitions<'a>,
     /// The current layout of rows.
     pub layout: Layout,
-    /// The state that the search begins in, before any reduction.
+    /// The initial state, before any reduction.
     pub start: Vec<u64>,
-    /// Whether a message that is sent while an identical one is in flight makes no difference,
-    /// unless it must arrive: because the first one stays, or because the second one gets lost.
+    /// Whether sending a message has no effect while an identical one is in flight (unless it must
+    /// arrive): either the first one stays in flight anyway, or the second one gets lost.
     pub sends_once: bool,
     has_crashes: bool,
     /// For each actor, whether messages to it must arrive, so that an arrival counts even if it has
@@ -61,7 +62,7 @@ pub struct Model<'a> {
     dead: Dead,
 }
 
-/// A state in numbers: the local state of each actor, and the messages in flight.
+/// An interned state: the number of each actor's local state, and those of the messages in flight.
 struct Numbered {
     locals: Vec<u16>,
     messages: Vec<u32>,
@@ -70,7 +71,7 @@ struct Numbered {
 impl Numbered {
     fn of(table: &mut Transitions<'_>, world: &World) -> Computed<Numbered> {
         let mut messages: Vec<u32> = Vec::new();
-        // Of identical messages, the last one that has a number.
+        // Identical messages need different bits. This maps each message to its latest copy.
         let mut last: FxHashMap<u32, u32> = FxHashMap::default();
         for Envelope {
             from, to, message, ..
@@ -134,28 +135,28 @@ impl Numbered {
     }
 }
 
-/// How many places a row has for local states: one for each actor and, if a run has only so many
-/// actions by hand, one for their number.
+/// Returns the number of 16-bit slots in a row: one for each actor and, if clicks are bounded, one
+/// for their count.
 fn places(question: &Question<'_>) -> usize {
     question.start.actors.len() + usize::from(question.within.clicks.is_some())
 }
 
-/// Memory for the successors of a state, used again and again.
+/// A reusable buffer for the successors of a state.
 #[derive(Default)]
 pub struct Successors {
     /// Their rows, one after another.
     pub rows: Vec<u64>,
-    /// The step to each of them.
+    /// The edge to each of them.
     pub edges: Vec<Edge>,
     scratch: Scratch,
 }
 
 impl<'a> Model<'a> {
-    /// Numbers the state that the search begins in.
+    /// Creates a model, and interns the initial state.
     ///
     /// # Errors
     ///
-    /// If the numbers run out.
+    /// Fails if a role has too many local states.
     pub fn new(question: &'a Question<'a>) -> Computed<Model<'a>> {
         let mut table = Transitions::new(question);
         let first = Numbered::of(&mut table, &question.start)?;
@@ -169,6 +170,7 @@ impl<'a> Model<'a> {
             duplicates: sends_once,
             ..
         } = question.faults;
+        // Only outcomes depend on whether a message without effect has arrived.
         let must_arrive = |actor: usize| {
             let is_sure = !losses && !question.drive.is_network();
             let may_crash = crashes && table.may_crash(actor);
@@ -190,11 +192,11 @@ impl<'a> Model<'a> {
         })
     }
 
-    /// Works out what was missing. Returns `true` if rows are wider now.
+    /// Computes a missing cache entry. Returns `true` if rows are wider now.
     ///
     /// # Errors
     ///
-    /// If a rule causes a runtime error, or the numbers run out.
+    /// Fails if a rule causes a runtime error, or a role has too many local states.
     pub fn fill(&mut self, miss: Miss) -> Computed<bool> {
         match miss {
             Miss::Image(..) | Miss::MessageImage(..) => self.symmetry.fill(miss, &mut self.table),
@@ -211,11 +213,11 @@ impl<'a> Model<'a> {
         Ok(false)
     }
 
-    /// The row of any state, before any reduction. Also returns whether rows are wider now.
+    /// Encodes a world as a row, without any reduction. Also returns whether rows are wider now.
     ///
     /// # Errors
     ///
-    /// If the numbers run out.
+    /// Fails if a role has too many local states.
     pub fn row_of(&mut self, world: &World) -> Computed<(Vec<u64>, bool)> {
         let numbered = Numbered::of(&mut self.table, world)?;
         let has_room = |message: &u32| (*message as usize) < self.layout.messages();
@@ -223,11 +225,11 @@ impl<'a> Model<'a> {
         Ok((numbered.row(self.layout), is_wider))
     }
 
-    /// The row that represents any state, and the permutation that sorts its actors.
+    /// Returns the canonical row of a world, and the index of the permutation that leads to it.
     ///
     /// # Errors
     ///
-    /// If the numbers run out.
+    /// Fails if a role has too many local states.
     pub fn representative(&mut self, world: &World) -> Computed<(Vec<u64>, usize)> {
         let (start, _) = self.row_of(world)?;
 
@@ -244,7 +246,7 @@ impl<'a> Model<'a> {
         }
     }
 
-    /// The approximate size in bytes of everything that is known.
+    /// Returns the approximate size of all caches.
     pub fn bytes(&self) -> usize {
         self.table.bytes() + self.symmetry.bytes() + self.dead.bytes()
     }
@@ -254,13 +256,13 @@ impl<'a> Model<'a> {
         self.symmetry.permutations()
     }
 
-    /// The new position of every actor under a permutation of interchangeable actors.
+    /// Returns the permutation with this index, as the new position of every actor.
     pub fn who(&self, permutation: usize) -> &[u8] {
         self.symmetry.who(permutation)
     }
 
-    /// Replaces a row by its representative, without dead messages and with interchangeable actors
-    /// sorted. Returns the permutation that sorts them.
+    /// Replaces a row by its canonical form: without dead messages, and with interchangeable actors
+    /// sorted. Returns the index of the permutation that sorts them.
     pub fn reduce(&self, row: &mut [u64]) -> Result<usize, Miss> {
         if !self.question.reduced {
             return Ok(0);
@@ -276,7 +278,7 @@ impl<'a> Model<'a> {
             .order(&self.table, self.layout, row, &mut Scratch::default())
     }
 
-    /// Computes the successors of `here`, which is its own representative.
+    /// Computes the canonical successors of a canonical state.
     pub fn expand(&self, here: &[u64], out: &mut Successors) -> Result<(), Miss> {
         out.rows.clear();
         self.edges(here, &mut out.edges)?;
@@ -288,9 +290,9 @@ impl<'a> Model<'a> {
         Ok(())
     }
 
-    /// Replaces `row` by the representative of the state that a step leads to. Only messages to or
-    /// from the actor that takes the step can become dead. Returns the permutation that sorts the
-    /// actors.
+    /// Replaces `row` by the canonical form of its successor along an edge. Only messages to or
+    /// from the actor that takes the step can become dead. Returns the index of the permutation
+    /// that sorts the actors.
     #[inline]
     pub fn follow(
         &self,
@@ -303,7 +305,7 @@ impl<'a> Model<'a> {
             return Ok(0);
         }
         if self.question.drive.is_network() {
-            // What arrives at once may change anybody.
+            // Instant deliveries may change any actor, so all messages have to be checked.
             return self.reduce(row);
         }
         if self.has_dead_messages() {
@@ -312,7 +314,7 @@ impl<'a> Model<'a> {
         self.symmetry.order(&self.table, self.layout, row, scratch)
     }
 
-    /// All transitions from a state.
+    /// Replaces the contents of `edges` by the outgoing edges of a state.
     #[inline]
     pub fn edges(&self, here: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
         edges.clear();
@@ -330,7 +332,7 @@ impl<'a> Model<'a> {
         }
     }
 
-    /// Leaves out the steps after which a channel would hold too many messages.
+    /// Removes the edges after which a channel would exceed its capacity.
     fn keep_with_room(&self, here: &[u64], edges: &mut Vec<Edge>, most: usize) -> Result<(), Miss> {
         let layout = self.layout;
         let mut kept = Vec::new();
@@ -353,6 +355,7 @@ impl<'a> Model<'a> {
                 );
                 count
             };
+            // A channel may be overfull from the start; then it just must not grow.
             let fits = |it: usize| held(&row, it) <= most.max(held(here, it));
 
             kept.extend(channels.into_iter().all(fits).then_some(edge));
@@ -362,7 +365,7 @@ impl<'a> Model<'a> {
         Ok(())
     }
 
-    /// The messages that can arrive where they may overtake each other.
+    /// Adds the edges for arrivals and losses where messages may overtake each other.
     #[inline]
     fn arrivals(&self, here: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
         let layout = self.layout;
@@ -371,7 +374,8 @@ impl<'a> Model<'a> {
             while rest != 0 {
                 let message = at as u32 * 64 + rest.trailing_zeros();
                 rest &= rest - 1;
-                // Of several identical messages, the last one arrives.
+                // Identical messages are interchangeable, so only the last copy arrives. That also
+                // keeps the numbers of the remaining copies contiguous.
                 if let Some(copy) = self.table.known_copy(message)
                     && (copy as usize) < layout.messages()
                     && layout.has(here, copy)
@@ -391,6 +395,7 @@ impl<'a> Model<'a> {
                 if id != LATER && (must_arrive || (id != NOTHING && !duplicates)) {
                     edges.push(Edge::Receive(message, id));
                 }
+                // Ids above `DEFERRED` are real transitions.
                 if id > LATER && duplicates {
                     edges.push(Edge::ReceiveCopy(message, id));
                 }
@@ -402,9 +407,9 @@ impl<'a> Model<'a> {
         Ok(())
     }
 
-    /// The messages that can arrive where channels keep order: the first one on each channel. If
+    /// Adds the edges for arrivals where channels keep order: the first message on each channel. If
     /// messages may get lost, every message that has an effect can arrive, and those before it are
-    /// lost; but if every arrival is a step, so is every loss.
+    /// lost; but if every arrival is a transition, so is every loss.
     fn arrivals_in_order(&self, here: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
         let layout = self.layout;
         let losses = self.question.faults.losses;
@@ -426,14 +431,14 @@ impl<'a> Model<'a> {
         Ok(())
     }
 
-    /// Whether there may be another action by hand in this run.
+    /// Whether the bound on clicks allows another manual action.
     #[inline]
     pub fn may_click(&self, row: &[u64]) -> bool {
         let is_over = |most| self.layout.local(row, self.table.actors()) >= most;
         !self.question.within.clicks.is_some_and(is_over)
     }
 
-    /// Whether dead messages are removed. Where they take up room, they have to arrive.
+    /// Whether dead messages are removed. They are not if they block or fill a channel.
     fn has_dead_messages(&self) -> bool {
         !self.question.keeps_order() && self.question.within.per_channel.is_none()
     }
@@ -447,7 +452,7 @@ impl<'a> Model<'a> {
                 .is_counted(self.table.message(message).message.name)
     }
 
-    /// What actors can do by themselves, and their crashes and restarts.
+    /// Adds the edges for actions, crashes and restarts.
     #[inline]
     fn edges_of_actors(&self, here: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
         let layout = self.layout;
@@ -482,7 +487,7 @@ impl<'a> Model<'a> {
         Ok(())
     }
 
-    /// Takes a step without reducing the result, and returns the actor that takes it.
+    /// Applies an edge without canonicalizing the result, and returns the actor that takes it.
     #[inline]
     fn step(&self, row: &mut [u64], edge: Edge) -> Result<usize, Miss> {
         let (actor, id) = self.of(edge);
@@ -507,9 +512,9 @@ impl<'a> Model<'a> {
         Ok(actor)
     }
 
-    /// Sends messages where readers decide which one arrives next: those that do not wait for them
-    /// arrive at once, in the order of sending. Calls `see` with each transition on the way, and
-    /// every row that it leads through.
+    /// Sends messages under `Drive::Network`: those that do not wait for a reader arrive instantly,
+    /// in the order of sending. Calls `visit` with each transition along the way and every row that
+    /// it passes through.
     pub fn arrive(
         &self,
         row: &mut [u64],
@@ -518,6 +523,7 @@ impl<'a> Model<'a> {
     ) -> Result<(), Miss> {
         let mut sent: VecDeque<u32> = sends.iter().copied().collect();
         let mut arrived = 0;
+        // Called only for its cache misses, so that replaying this step later cannot have any.
         self.with_sent(row, sends)?;
 
         while let Some(message) = sent.pop_front() {
@@ -555,7 +561,8 @@ impl<'a> Model<'a> {
         Ok(())
     }
 
-    /// The row that claims see while these messages are under way.
+    /// Returns the row that claims see while these messages are in flight. Unless some messages are
+    /// counted, claims cannot see them, and the row is unchanged.
     pub fn with_sent<'r>(&self, row: &'r [u64], sends: &[u32]) -> Result<Cow<'r, [u64]>, Miss> {
         let mut row = Cow::Borrowed(row);
         if self.counts {
@@ -564,7 +571,7 @@ impl<'a> Model<'a> {
         Ok(row)
     }
 
-    /// Removes the message that a step is about.
+    /// Removes the message that an edge delivers or loses.
     #[inline]
     pub fn take(&self, row: &mut [u64], edge: Edge) {
         match edge {
@@ -576,7 +583,8 @@ impl<'a> Model<'a> {
         }
     }
 
-    /// Adds messages, each of which is numbered as if it were the first on its channel.
+    /// Adds messages to a row. Each is given by the number of its first copy, and gets that of the
+    /// next free one.
     #[inline]
     pub fn send(&self, row: &mut [u64], sends: &[u32]) -> Result<(), Miss> {
         let layout = self.layout;
@@ -605,7 +613,8 @@ impl<'a> Model<'a> {
         Ok(())
     }
 
-    /// How many messages are already on the channel of a new message, if channels keep order.
+    /// Counts the messages ahead of a new message on its channel. Returns 0 unless channels keep
+    /// order.
     #[inline]
     fn before(&self, row: &[u64], message: u32) -> usize {
         let mut count = 0;
@@ -620,8 +629,8 @@ impl<'a> Model<'a> {
         count
     }
 
-    /// Removes a message from its channel and, unless it goes alone, those before it; those behind
-    /// it move up.
+    /// Removes a message from its channel, together with those ahead of it unless `is_loss`. The
+    /// messages behind it move up.
     fn take_from_channel(&self, row: &mut [u64], message: u32, goes_alone: bool) {
         let layout = self.layout;
         let table = &self.table;
@@ -636,6 +645,7 @@ impl<'a> Model<'a> {
             |it| all.push(it),
         );
 
+        // A message's number includes its position on the channel, so moving up means renumbering.
         all.retain(|it| table.message(*it).copy >= first);
         all.iter().for_each(|it| layout.remove(row, *it));
         for it in all.into_iter().filter(|it| table.message(*it).copy > last) {
@@ -643,7 +653,7 @@ impl<'a> Model<'a> {
         }
     }
 
-    /// The actor that takes a step, and its transition.
+    /// Returns the actor that takes an edge, and its transition.
     #[inline]
     pub fn of(&self, edge: Edge) -> (usize, TransitionId) {
         match edge {
@@ -655,11 +665,11 @@ impl<'a> Model<'a> {
         }
     }
 
-    /// Whether a run may end in a state with these transitions: no actor has to act any more, and
-    /// the messages in flight may get lost.
+    /// Whether a run may end in a state with these edges: no actor has to act any more, and the
+    /// messages in flight may get lost.
     #[inline]
     pub fn may_end(&self, here: &[u64], edges: &[Edge]) -> bool {
-        // Where a channel holds only so many messages, each of them may keep somebody from acting.
+        // With bounded channels, any message in flight may be what blocks its sender.
         if self.question.within.per_channel.is_some() {
             let arrives = |message: u32| {
                 let local = self.layout.local(here, self.table.receiver(message));
@@ -689,7 +699,7 @@ impl<'a> Model<'a> {
         })
     }
 
-    /// Describes a step as a move, which contains no numbers of this search.
+    /// Converts an edge to a move, which does not depend on the numbering of this search.
     pub fn named(&self, edge: Edge) -> Move {
         match edge {
             Edge::Receive(message, _) | Edge::ReceiveCopy(message, _) | Edge::Lose(message) => {

@@ -1,14 +1,14 @@
-//! Checks what must stay possible: from every state in which its condition holds, a run without
-//! further faults must reach the goal, even if all messages in flight get lost. Only those that
-//! tell of a crash are kept, because a failure detector does not depend on the network. (Where
-//! channels lose nothing, [`eventually::stays_possible`] checks it instead.)
+//! Checks `possible` claims: from every state in which a claim's condition holds, a run without
+//! further faults must reach the goal, even if all messages in flight get lost. Only crash
+//! notifications are kept, because a failure detector does not depend on the network. (Where
+//! channels lose nothing, [`eventually::check_possible_on_graph`] checks the claims instead.)
 //!
 //! In the terms of CTL: from every such state, once its messages are gone, the goal is reachable
 //! (`EF goal`; `AG EF goal` is called resetability). This depends not on a state alone, but on the
-//! states that follow it. So each state that a search has seen, whether that is all of them or not,
-//! is the start of a depth-first search. It tries messages first and waiting last, because
+//! states that follow it. So each state that a search has visited, whether that is all of them or
+//! not, is the start of a depth-first search. It tries messages first and timeouts last, because
 //! protocols make progress through messages; usually the first run that it tries reaches the goal.
-//! It remembers the states from which a goal was reached, because many starts lead to the same
+//! It caches the states from which the goal was reached, because many starts lead to the same
 //! states. If everything reachable has been visited without finding the goal, the goal is
 //! impossible from there.
 //!
@@ -19,11 +19,12 @@
 //! allowed. If none does, a second copy may be needed, and all runs are tried.
 //!
 //! Starts are searched in the order of their distance, so that the reported run is a shortest one.
-//! An answer does not depend on what is remembered, so it is the same for any number of threads.
-//! The reductions of [`crate::checker`] are valid here as well. They preserve every goal that can
-//! be reached from the state that a search begins in, and here one begins in each start. A
-//! permutation of interchangeable actors maps runs onto runs and changes no goal, so a state leads
-//! to the goal if and only if its image does, whether or not the start is its own image.
+//! An answer does not depend on what is cached, so it is the same for any number of threads. The
+//! reductions described in the [crate documentation](crate) are valid here as well. They preserve
+//! every goal that can be reached from the state that a search begins in, and here one begins in
+//! each start. A permutation of interchangeable actors maps runs onto runs and changes no goal, so
+//! a state leads to the goal if and only if its image does, whether or not the start is its own
+//! image.
 
 use crate::explored::{Explored, StateId};
 use crate::finding::{Counterexample, Violation};
@@ -42,9 +43,9 @@ use protocol::program::{Claim, ClaimId, Condition};
 
 /// How many starts are searched between two progress reports.
 const ROUND: usize = 4_096;
-/// The number of states that are remembered before all are forgotten, and the maximum number
-/// visited for one start before it counts as undecided. A search that may visit few states visits
-/// only ten times as many for one start.
+/// The number of cached states at which the cache is cleared, and the maximum number visited for
+/// one start before it counts as undecided. If the main search has a low limit, one start may visit
+/// only ten times that many.
 const STATES_MAX: usize = 2_000_000;
 /// The same limits in bytes.
 const BYTES_MAX: usize = 1 << 28;
@@ -58,12 +59,12 @@ enum Answer {
     Error(RuntimeError),
 }
 
-/// Checks all `possible` claims in every state that a search has seen, which are all states if it
-/// is complete. Returns those that could not be decided.
+/// Checks all `possible` claims in every state that a search has visited. Returns those that could
+/// not be decided.
 ///
 /// # Errors
 ///
-/// If a goal has become impossible, with a shortest run to such a state.
+/// Returns a shortest run to a state from which a goal has become unreachable.
 pub fn stay(
     search: &Explored<'_>,
     is_complete: bool,
@@ -72,6 +73,7 @@ pub fn stay(
 ) -> Result<Vec<ClaimId>, Counterexample> {
     let asks = search.model.question;
     if asks.rules.program.loses_nothing {
+        // That check needs the whole graph. If the search did not finish, a limit of 0 skips it.
         let bounds = Bounds {
             states: if is_complete { usize::MAX } else { 0 },
             ..bounds
@@ -84,8 +86,8 @@ pub fn stay(
             crashes: false,
             restarts: asks.faults.restarts,
             duplicates: false,
-            // What is lost at the start is not in flight any more, and later losses can only
-            // hinder.
+            // The messages lost at the start are no longer in flight, and later losses cannot help
+            // to reach the goal.
             losses: !asks.keeps_order(),
             isolates: false,
         },
@@ -117,7 +119,7 @@ pub fn stay(
     Ok(undecided)
 }
 
-/// The first state from which the goal is not known to be reachable, and why.
+/// Returns the first state from which the goal is not known to be reachable, and why.
 fn ask(
     search: &Explored<'_>,
     finders: &mut [Finder<'_>],
@@ -125,6 +127,8 @@ fn ask(
 ) -> Option<(StateId, Answer)> {
     let layout = search.model.layout;
     let program = search.model.table.program();
+    // Messages are dropped at the start, so states that differ only in them need one check. That
+    // does not hold if crash notifications survive, or a condition observes messages.
     let has_news = program.crash.is_some() || program.asked_of_messages() != 0;
     let width = if has_news {
         layout.width
@@ -155,7 +159,7 @@ fn ask(
     }
     None
 }
-/// The same for a few states, which the threads share.
+/// Like [`find_first_stuck_state`], but for one chunk of states, which the threads share.
 fn first_bad(
     search: &Explored<'_>,
     finders: &mut [Finder<'_>],
@@ -188,13 +192,14 @@ struct Finder<'a> {
     rows: Visited,
     /// For each row, whether it is known to lead to the goal.
     leads: Vec<bool>,
-    /// For each row, the last start for which it was visited.
+    /// For each row, the generation in which it was last visited.
     looked: Vec<u32>,
+    /// Counts the depth-first searches, so that `last_visit` never has to be cleared.
     start: u32,
     scratch: Scratch,
 }
 
-/// A state on the current path, and the steps that have not been tried there.
+/// A state on the current path, and its edges that have not been tried yet.
 struct Here {
     row: usize,
     untried: Vec<Edge>,
@@ -218,7 +223,7 @@ impl<'a> Finder<'a> {
         })
     }
 
-    /// The first of these states from which the goal is not known to be reachable.
+    /// Returns the first of these states from which the goal is not known to be reachable.
     fn first_bad<'s>(
         &mut self,
         search: &Explored<'_>,
@@ -233,7 +238,8 @@ impl<'a> Finder<'a> {
         None
     }
 
-    /// Whether the goal can be reached from a state, if the condition holds there.
+    /// Decides whether the goal can be reached from a state. If the claim's condition does not hold
+    /// there, that counts as reachable.
     fn answer(&mut self, search: &Explored<'_>, state: StateId) -> Computed<Answer> {
         let Model { table, layout, .. } = &search.model;
         let row = search.row(state);
@@ -250,12 +256,12 @@ impl<'a> Finder<'a> {
             return Ok(Answer::Yes);
         }
 
-        // What is remembered only saves time, so it can be forgotten.
+        // The cache only saves time, so it can be cleared.
         if self.rows.len() > STATES_MAX || self.bytes() > BYTES_MAX {
             *self = Finder::new(self.model.question, self.claim, self.most)?;
         }
 
-        // Most goals can be reached although every actor sends a message only once.
+        // Most goals can be reached without a second copy of any message.
         let first = self.first(table, *layout, row)?;
         self.model.sends_once = true;
         let answer = self.find(first)?;
@@ -267,7 +273,9 @@ impl<'a> Finder<'a> {
         self.find(first)
     }
 
-    /// The row of a state without its messages, except those that tell of a crash.
+    /// Copies a state of the main search into this finder, without its messages except for crash
+    /// notifications, and returns its index. The two have separate tables, so everything is
+    /// interned again.
     fn first(&mut self, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> Computed<usize> {
         loop {
             let mut start = vec![0; self.model.layout.width];
@@ -275,8 +283,8 @@ impl<'a> Finder<'a> {
                 let role = table.role(actor);
                 let mut local = table.locals(role)[usize::from(layout.local(row, actor))].clone();
 
-                // Where channels keep order, waiting messages count as in flight; elsewhere, only
-                // messages that have waited since the start are here.
+                // Where channels keep order, queued messages count as in flight, and are lost too.
+                // Elsewhere, an inbox holds only messages that were queued at the start.
                 if self.model.question.keeps_order() {
                     local.waits.clear();
                 }
@@ -308,7 +316,7 @@ impl<'a> Finder<'a> {
         }
     }
 
-    /// Searches for a path from a row to the goal.
+    /// Searches depth-first for a path from a row to the goal.
     fn find(&mut self, first: usize) -> Computed<Answer> {
         self.start += 1;
         let states = self.rows.len();
@@ -346,7 +354,7 @@ impl<'a> Finder<'a> {
         }
     }
 
-    /// The approximate size in bytes of everything that is remembered.
+    /// Returns the approximate size of all caches.
     fn bytes(&self) -> usize {
         self.model.bytes() + self.rows.bytes()
     }
@@ -357,7 +365,7 @@ impl<'a> Finder<'a> {
             .holds_in(&self.claim.condition, table, *layout, self.rows.row(row))
     }
 
-    /// The steps that are possible in a row; the most promising ones come last.
+    /// Returns the edges from a row. The most promising come last, because they are popped first.
     fn untried(&mut self, row: usize) -> Computed<Vec<Edge>> {
         let mut edges = Vec::new();
         while let Err(miss) = self.model.edges(self.rows.row(row), &mut edges) {

@@ -1,10 +1,10 @@
-//! Evaluates the claims in a state, once for each combination of the values that they read.
+//! Evaluates invariants and goals in a state, with a cache keyed by the values that they read.
 //!
 //! A claim reads a few registers of a few roles. Claims that read the same registers form a group.
-//! What a group reads of a local state is a *view*. If a step leaves the actor's view unchanged,
-//! nothing changes for that group, and most other steps lead to a combination of views that was
-//! evaluated before. A group remembers only the latest combination for each slot of a small table,
-//! because a table that outgrows the CPU cache is slower than evaluating claims again.
+//! The part of a local state that a group reads is its *projection*. If a step leaves the actor's
+//! projection unchanged, nothing changes for that group, and most other steps lead to a combination
+//! of projections that was evaluated before. Each group has only a small direct-mapped cache,
+//! because a table that outgrows the CPU cache is slower than evaluating the claims again.
 
 use crate::compiled::{Compiled, View, Word};
 use crate::finding::Violation;
@@ -22,11 +22,12 @@ use rustc_hash::FxHasher;
 use simulation::claims::{self, Observation};
 use std::hash::{Hash, Hasher};
 
-/// How many combinations of views a group remembers.
+/// The number of slots in the cache of a group.
 pub const SLOTS: usize = 1 << 13;
-/// The maximum number of actors whose views fit a key; with more, every state is evaluated again.
+/// The maximum number of actors in a cache key, at 16 of its 128 bits each. With more, every state
+/// is evaluated afresh.
 pub const KEYED_MAX: usize = 8;
-/// An empty slot: no view has this number, because there are fewer local states.
+/// Marks an empty slot. No key has this value, because projections are numbered below 65,535.
 const EMPTY: u128 = u128::MAX;
 
 /// The result of evaluating claims in a state.
@@ -38,11 +39,12 @@ pub struct Judgment {
     pub goals: Vec<ClaimId>,
 }
 
-/// Evaluates claims, and remembers the results.
+/// Checks states against invariants and goals, and caches the results.
 pub struct Properties {
     groups: Vec<ClaimGroup>,
 }
 
+/// A group of claims, with the cache of its results.
 struct ClaimGroup {
     group: Group,
     claims: Vec<CompiledCondition>,
@@ -50,27 +52,26 @@ struct ClaimGroup {
     actors: Vec<(usize, usize)>,
     /// The ranges of `actors` that are interchangeable, each as its start and end.
     blocks: Vec<(usize, usize)>,
-    /// For each role, the view of each local state.
+    /// For each role, the projection of each local state.
     views: Vec<Views>,
-    /// Combinations of views and the numbers of their judgments, each in the slot that its hash
-    /// selects.
+    /// A direct-mapped cache from combinations of projections to indices into `distinct_results`.
     slots: Vec<(u128, u32)>,
     found: Vec<Judgment>,
-    /// Memory for the judgment in progress.
+    /// A reusable buffer for the evaluation in progress.
     verdict: Judgment,
 }
 
-/// The views of the local states of a role.
+/// Numbers the distinct projections of the local states of a role.
 #[derive(Default)]
 pub struct Views {
-    /// For each local state, its view plus one; 0 if it is not known yet.
+    /// For each local state, the id of its projection. Ids start at 1; 0 means not computed yet.
     of: Vec<u32>,
-    /// For each view, a local state that has it, and the view.
+    /// For each projection, one local state that has it, and its id.
     first: HashTable<(u16, u32)>,
 }
 
 impl Properties {
-    /// Nothing judged yet.
+    /// Creates a checker with empty caches.
     pub fn new(table: &Transitions<'_>) -> Properties {
         let groups = table
             .groups
@@ -81,8 +82,8 @@ impl Properties {
         }
     }
 
-    /// Evaluates the groups in `touched` in a state, and passes on each judgment that has a
-    /// violation or a goal.
+    /// Evaluates the groups in the mask `affected_groups` in a state, and calls `on_results` for
+    /// each one that has a violation or a goal.
     #[inline]
     pub fn judge(
         &mut self,
@@ -116,6 +117,7 @@ impl ClaimGroup {
         let compile = |id: &ClaimId| CompiledCondition::of(&program.claims[*id].condition, table);
 
         let actors = table.actors_read(&group.reads);
+        // Keys cover only local states, so claims about messages cannot be cached.
         let has_keys = actors.len() <= KEYED_MAX && !group.reads.messages;
 
         ClaimGroup {
@@ -145,6 +147,8 @@ impl ClaimGroup {
                 Some(view) if *view != 0 => *view,
                 _ => {
                     let (view, names_actors) = views.number(&self.group.reads, *role, local, table);
+                    // A projection that mentions actors changes when they are permuted, so sorting
+                    // the key would no longer be sound.
                     if names_actors {
                         self.blocks.clear();
                     }
@@ -154,7 +158,7 @@ impl ClaimGroup {
             all[nth] = (view - 1) as u16;
         }
 
-        // It makes no difference which of several interchangeable actors has which view.
+        // It makes no difference which of several interchangeable actors has which projection.
         for (first, end) in &self.blocks {
             all[*first..*end].sort_unstable();
         }
@@ -169,7 +173,7 @@ impl ClaimGroup {
         &self.found[self.slots[slot].1 as usize]
     }
 
-    /// Evaluates the claims in a state, and returns the number of the judgment.
+    /// Evaluates the claims in a state, interns the results, and returns their index.
     fn evaluate(&mut self, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> u32 {
         let mut words = [[].as_slice(); ACTORS_MAX];
         let view = view(table, layout, row, &mut words);
@@ -204,15 +208,15 @@ impl ClaimGroup {
     }
 }
 
-/// A condition in the form in which searches evaluate it.
+/// A condition, compiled to integers where possible.
 pub struct CompiledCondition {
     compiled: Option<Compiled>,
-    /// The messages of which it asks whether they are under way, as bits.
+    /// A bit mask of the messages that it observes in flight.
     messages: u64,
 }
 
 impl CompiledCondition {
-    /// Compiles the condition, if that is possible.
+    /// Compiles a condition. If that is impossible, it will be interpreted instead.
     pub fn of(condition: &Condition, table: &Transitions<'_>) -> CompiledCondition {
         CompiledCondition {
             compiled: Compiled::of(&condition.body, table.rules.cluster),
@@ -224,7 +228,7 @@ impl CompiledCondition {
     ///
     /// # Errors
     ///
-    /// If evaluating it causes a runtime error.
+    /// Fails if evaluating it causes a runtime error.
     pub fn holds_in(
         &self,
         condition: &Condition,
@@ -255,7 +259,8 @@ impl CompiledCondition {
     }
 }
 
-/// What claims see of a state, if they ask about these messages, given as bits.
+/// Returns what claims can observe in a row. Only the messages in the mask `observed_messages` are
+/// included.
 pub fn seen<'t>(
     asked: u64,
     table: &'t Transitions<'_>,
@@ -278,7 +283,7 @@ pub fn seen<'t>(
     }
 }
 
-/// The messages in a state that a claim asks about, given as bits.
+/// Returns the messages in flight or in an inbox whose names are in the mask `observed_messages`.
 fn under_way(asked: u64, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> Vec<UnderWay> {
     let mut all = Vec::new();
     if asked == 0 {
@@ -303,7 +308,7 @@ fn under_way(asked: u64, table: &Transitions<'_>, layout: Layout, row: &[u64]) -
     all
 }
 
-/// The registers of every actor in a state, as integers.
+/// Returns a state with its registers as integers, using `words` as storage.
 fn view<'w, 't: 'w>(
     table: &'t Transitions<'_>,
     layout: Layout,
@@ -325,15 +330,16 @@ fn view<'w, 't: 'w>(
     }
 }
 
-/// The slot of a combination of views.
+/// Returns the cache slot for a combination of projections.
 #[inline]
 pub fn slot(key: u128) -> usize {
+    // Fibonacci hashing: multiply by 2⁶⁴ divided by the golden ratio, and keep the top bits.
     let mixed = (key as u64 ^ (key >> 64) as u64).wrapping_mul(0x9E37_79B9_7F4A_7C15);
     (mixed >> (64 - SLOTS.trailing_zeros())) as usize
 }
 
 impl Views {
-    /// The view of a local state, plus one.
+    /// Returns the id of a local state's projection. Ids start at 1.
     pub fn view(&mut self, reads: &Reads, role: usize, local: u16, table: &Transitions<'_>) -> u32 {
         match self.of.get(usize::from(local)) {
             Some(view) if *view != 0 => *view,
@@ -341,7 +347,7 @@ impl Views {
         }
     }
 
-    /// The view of a local state, plus one, and whether it names actors.
+    /// Interns the projection of a local state. Returns its id, and whether it mentions actors.
     #[cold]
     fn number(
         &mut self,
@@ -384,7 +390,7 @@ impl Views {
     }
 }
 
-/// The ranges of a group's actors that are interchangeable, by their positions in the group.
+/// Returns the ranges of a group's actors that are interchangeable, as positions in the group.
 fn blocks(table: &Transitions<'_>, actors: &[(usize, usize)]) -> Vec<(usize, usize)> {
     let block = |(actor, _): &(usize, usize)| table.blocks.block(*actor);
     let chunks = actors.chunk_by(|a, b| block(a) == block(b));
@@ -398,12 +404,12 @@ fn blocks(table: &Transitions<'_>, actors: &[(usize, usize)]) -> Vec<(usize, usi
         .collect()
 }
 
-/// Whether a value is, or holds, an actor.
+/// Whether a value is an actor or may contain one.
 pub fn names_actors(value: &Value) -> bool {
     match value {
         Value::Actor(_) | Value::Set(_) => true,
         Value::List(all) | Value::Record(all) => all.iter().any(names_actors),
-        // The places of a table belong to actors.
+        // A table is indexed by actors.
         Value::Table(..) => true,
         _ => false,
     }

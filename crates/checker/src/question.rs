@@ -1,4 +1,4 @@
-//! What a search is asked: which protocol and cast, with which faults, within which bounds.
+//! The input of a search: the protocol and cast, the faults, the bounds and the method.
 
 use protocol::claim::ClaimKind;
 use protocol::program::{Claim, Expr, Function, Program};
@@ -9,7 +9,7 @@ use simulation::settle::Drive;
 use simulation::world::{Rules, World};
 use std::ops::ControlFlow;
 
-/// The number of values that a cheap claim looks at.
+/// The cost up to which claims count as cheap, in expressions evaluated per state.
 const CHEAP: u64 = 1_000;
 
 /// The faults that can happen in a search.
@@ -23,53 +23,54 @@ pub struct Faults {
     pub duplicates: bool,
     /// Messages may never arrive.
     pub losses: bool,
-    /// Actors of the service may be isolated and healed. Only runs on a clock use this.
+    /// Actors of the service may be isolated and healed. Only timed runs use this.
     pub isolates: bool,
 }
 
-/// Which runs are searched: those that stay within these bounds.
+/// Bounds on the runs that a search explores.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Within {
-    /// The maximum number of actions by hand in a run.
+    /// The maximum number of manual actions in a run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub clicks: Option<u16>,
-    /// The maximum number of messages that are under way from one actor to another. A step that
-    /// would send more has to wait.
+    /// The maximum number of messages in flight from one actor to another. A step that would send
+    /// more has to wait.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub per_channel: Option<u16>,
 }
 
 impl Within {
-    /// Whether these are all runs.
+    /// Whether no bound is set.
     pub fn is_everything(&self) -> bool {
         *self == Within::default()
     }
 }
 
-/// What is searched.
+/// The specification of a search. Its serialized form is hashed into the keys of `.checks`, so
+/// fields cannot be renamed or reordered without invalidating cached results.
 #[derive(Clone, Debug, Serialize)]
 pub struct Question<'a> {
     /// The protocol and the cast.
     pub rules: Rules<'a>,
-    /// The state that the search begins in.
+    /// The initial state.
     pub start: World,
-    /// What makes actors act.
+    /// Whether actors wait for clicks or act by themselves.
     pub drive: Drive,
     /// The faults that can happen.
     pub faults: Faults,
-    /// Which runs are searched.
+    /// Bounds on the runs that are explored.
     #[serde(skip_serializing_if = "Within::is_everything")]
     pub within: Within,
     /// Whether `possible` claims are checked in every state.
     pub possibles: bool,
-    /// Whether states count as one if they differ only in dead messages, or in which of several
-    /// interchangeable actors is which.
+    /// Whether to merge states that differ only in dead messages, or by a permutation of
+    /// interchangeable actors.
     pub reduced: bool,
 }
 
 impl Question<'_> {
-    /// Whether a crash and the restart after it are one transition, because no claim sees the
-    /// difference.
+    /// Whether a crash and the following restart are one transition, because nothing can observe
+    /// the difference.
     pub fn crash_is_restart(&self) -> bool {
         let Faults {
             crashes,
@@ -78,6 +79,8 @@ impl Question<'_> {
             ..
         } = self.faults;
 
+        // Messages that arrive during the downtime are lost. Skipping the downtime is sound only if
+        // they may as well get lost otherwise, or stay in flight.
         let may_skip = (losses || self.rules.program.arrives_once().is_none())
             && self.within.per_channel.is_none();
 
@@ -90,21 +93,21 @@ impl Question<'_> {
         self.rules.program.keeps_order()
     }
 
-    /// The messages whose every arrival is a step, as bits. Where a channel holds only so many, all
-    /// are, because each of them makes room.
+    /// Returns a bit mask of the messages whose every arrival is a transition. With bounded
+    /// channels that is all of them, because each arrival makes room.
     pub fn counted_messages(&self) -> u64 {
         let all = self.within.per_channel.map(|_| !0);
         all.unwrap_or_else(|| self.rules.program.counted_messages())
     }
 
-    /// Whether a crash is a transition. A crash without a restart makes no difference, unless a
-    /// claim or a rule sees it.
+    /// Whether a crash is a transition. A crash without a restart makes no difference unless a
+    /// claim or a rule observes it.
     pub fn has_crashes(&self) -> bool {
         self.faults.crashes && (self.faults.restarts || sees_crashes(self.rules.program))
     }
 
-    /// How many states may be checked between two progress reports: `most`, or fewer if claims are
-    /// expensive.
+    /// Returns how many states to check between two progress reports: `states_max`, or fewer if
+    /// claims are expensive.
     pub fn states_between_news(&self, most: usize) -> usize {
         let Rules { program, cluster } = self.rules;
         let costs = program
@@ -117,9 +120,9 @@ impl Question<'_> {
     }
 }
 
-/// Whether a crash is visible, and may last: a claim that is checked uses `alive(a)` or asks what
-/// is under way (an actor that is down loses its messages), actors are told of the crash, or
-/// something must eventually happen.
+/// Whether a protocol can observe that an actor is down: a checked claim uses `alive(a)` or asks
+/// what is in flight (a crashed actor loses its messages), actors are notified of crashes, or there
+/// is an `eventually` claim.
 pub fn sees_crashes(program: &Program) -> bool {
     let mut asks = program.crash.is_some()
         || program.asked_of_messages() != 0
@@ -133,35 +136,36 @@ pub fn sees_crashes(program: &Program) -> bool {
     asks
 }
 
-/// How runs are searched.
+/// The algorithm of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Method {
-    /// Every order, the shortest runs first.
+    /// Breadth-first search through all states.
     Every,
-    /// Every order in which nothing is put off for ever: only for what must eventually happen.
+    /// A search of all fair runs, for `eventually` claims only.
     Fair {
-        /// Whether some messages arrive if they are sent again and again, although each of them may
-        /// get lost.
+        /// Whether a message that is resent forever eventually arrives, although each copy may get
+        /// lost.
         fair_losses: bool,
     },
-    /// This many random orders.
+    /// This many random walks.
     Orders(u32),
-    /// This many runs on a clock.
+    /// This many simulated runs on a clock.
     Timed(u32),
 }
 
-/// Called with the number of states and steps so far; may end the search.
+/// A progress callback. It gets the number of states and transitions so far, and may stop the
+/// search.
 pub type OnProgress<'a> = dyn FnMut(u64, u64) -> ControlFlow<()> + 'a;
 
-/// The limits of a search, and its number of threads.
+/// The resources that a search may use.
 #[derive(Clone, Copy, Debug)]
 pub struct Bounds {
     /// The maximum number of states.
     pub states: usize,
-    /// The maximum size in bytes.
+    /// The maximum memory use, in bytes.
     pub bytes: usize,
-    /// The maximum number of states once it is certain that the search would never end. States that
-    /// are far from the start count many times.
+    /// The maximum number of states once the state space is known to be infinite. Each level of
+    /// depth counts as additional states.
     pub endless: usize,
     /// The number of threads; the result does not depend on it.
     pub threads: usize,

@@ -1,8 +1,9 @@
 //! Random walks: many seeded runs through the states of a cast that is too large for a full search.
 //!
 //! Random latencies would hardly ever produce the orders that break a protocol; here, anything that
-//! can happen may happen next. Each walk has a random stream of its own, so that walks do not
-//! depend on the number of threads. If several walks go wrong, the first of them is reported.
+//! can happen may happen next. Each walk has its own random number generator, so that walks do not
+//! depend on the number of threads. If several walks find a violation, the first of them is
+//! reported.
 
 use crate::counterexample;
 use crate::ends::Ends;
@@ -25,17 +26,18 @@ use std::collections::BTreeMap;
 const STEPS_MAX: usize = 600;
 /// The maximum number of walks between two progress reports.
 const ROUND: usize = 4_096;
-/// Out of this many draws, one is a crash, one is a loss, and one repeats a message.
+/// Out of this many draws, one is a crash or restart (0), one is a loss (1), and one duplicates a
+/// message (2).
 const RARE: u32 = 40;
 /// How likely a message is to arrive next, compared with others. Each message draws one of these
 /// weights when it is sent, so that some are overtaken by many others.
 const WEIGHTS: [u32; 4] = [1, 8, 64, 64];
-/// The same for actions that wait for time: each walk draws one weight.
+/// The weights for timed actions. Each walk draws one, so walks differ in how early timeouts fire.
 const PATIENCE: [u32; 4] = [1, 1, 2, 8];
-/// The same for actions that do not wait.
+/// The weight of all other actions, and of the messages that are in flight at the start.
 const AT_ONCE: u32 = 64;
 
-/// Makes `walks` random walks.
+/// Takes `walks` random walks, or fewer if one finds a violation.
 pub fn search(
     question: &Question<'_>,
     seed: u32,
@@ -112,7 +114,7 @@ pub fn search(
     finding
 }
 
-/// One thread's walks.
+/// The state of one thread that takes walks.
 struct Walker<'a> {
     model: Model<'a>,
     beginnings: Beginnings,
@@ -122,21 +124,23 @@ struct Walker<'a> {
     seed: u32,
     bytes_max: usize,
     finding: Finding,
+    /// For each goal, the index of the first walk that reached it, and its moves.
     goals: BTreeMap<ClaimId, (u32, Vec<Move>)>,
+    /// The index of the walk that found a violation, the violation, and the moves to it.
     wrong: Option<(u32, Violation, Vec<Move>)>,
 }
 
 /// A message in flight. Where channels keep order, messages are listed in the order in which they
 /// were sent, and a lost one has weight 0 until one behind it arrives (unless a claim asks what is
-/// under way: then it is removed at once).
+/// in flight: then it is removed at once).
 #[derive(Clone, Copy)]
 struct Flying {
     message: u32,
     weight: u32,
 }
 
-/// How a message arrives: whether it may arrive again, and how many before it on its channel are
-/// lost.
+/// The details of an arrival that an [`Edge`] does not record in a walk: whether a copy stays in
+/// flight, and how many messages ahead of it are lost.
 #[derive(Clone, Copy, Default)]
 struct Arrival {
     again: bool,
@@ -146,6 +150,7 @@ struct Arrival {
 /// The current state of a walk.
 struct RandomWalk {
     chance: Stream,
+    /// The local states only. The messages are in `flying`, because they need weights.
     row: Vec<u64>,
     flying: Vec<Flying>,
     /// The total weight of all messages in flight.
@@ -153,7 +158,7 @@ struct RandomWalk {
     /// For each actor, the total weight of its actions.
     acts: Vec<u32>,
     patience: u32,
-    /// The moves that chose the first values.
+    /// The moves that chose the initial values.
     begun: Vec<Move>,
     taken: Vec<(Edge, Arrival)>,
 }
@@ -175,7 +180,8 @@ impl<'a> Walker<'a> {
         })
     }
 
-    /// Forgets all numbers before they run out or take too much memory.
+    /// Discards all interned states and caches, before their numbers run out or they take too much
+    /// memory.
     fn renew(&mut self) -> Computed<()> {
         self.count_ends();
         let fresh = Walker::new(self.model.question, self.seed, self.bytes_max)?;
@@ -210,11 +216,14 @@ impl<'a> Walker<'a> {
         }
     }
 
+    /// Whether to reset the caches before the next walk. A quarter of the memory is left for that
+    /// walk.
     fn is_full(&self) -> bool {
         self.model.table.is_nearly_full() || self.model.bytes() > self.bytes_max / 4 * 3
     }
 
-    /// Begins a walk. After an error, returns the moves that lead to it.
+    /// Starts a walk in a random initial state. On an error, also returns the moves that lead to
+    /// it.
     fn start(&mut self, nth: u32) -> Result<RandomWalk, (RuntimeError, Vec<Move>)> {
         let mut chance = Stream::new([self.seed, nth, 0, 3]);
         let mut begun = Vec::new();
@@ -306,7 +315,8 @@ impl<'a> Walker<'a> {
         Ok(())
     }
 
-    /// Takes a step: changes the actor's local state, sends messages, and checks step invariants.
+    /// Applies a transition: changes the actor's local state, sends messages, and checks the
+    /// claims.
     fn take(
         &mut self,
         nth: u32,
@@ -359,7 +369,7 @@ impl<'a> Walker<'a> {
         self.weigh(actor, walk)?;
         self.weigh_lookers(walk)?;
 
-        // Who may click again has changed for everybody.
+        // The bound on clicks may now block the manual actions of all actors.
         if is_click && self.model.question.within.clicks.is_some() {
             let place = walk.acts.len();
             let clicks = self.model.layout.local(&walk.row, place) + 1;
@@ -384,8 +394,8 @@ impl<'a> Walker<'a> {
         Ok(())
     }
 
-    /// Checks a state, and returns the goals that hold there and were not reached before. The last
-    /// `unsent` messages in flight are not sent yet.
+    /// Checks a state, and returns the goals that hold there for the first time. The last
+    /// `n_unsent` messages in flight count as not sent yet, for an intermediate state.
     fn judge(
         &mut self,
         touched: u64,
@@ -411,7 +421,7 @@ impl<'a> Walker<'a> {
         wrong.map_or(Ok(reached), Err)
     }
 
-    /// The row of a state with the messages in flight, except the last `unsent`.
+    /// Returns the full row of the current state, without the last `n_unsent` messages in flight.
     fn with_messages(&mut self, walk: &RandomWalk, unsent: usize) -> Result<Vec<u64>, Violation> {
         let flying = &walk.flying[..walk.flying.len() - unsent];
         let first = |flying: &Flying| {
@@ -432,7 +442,7 @@ impl<'a> Walker<'a> {
         }
     }
 
-    /// Adds up the weights of an actor's actions.
+    /// Recomputes the total weight of an actor's actions.
     fn weigh(&mut self, actor: usize, walk: &mut RandomWalk) -> Result<(), Violation> {
         let local = self.model.layout.local(&walk.row, actor);
         let [clicks, at_once, timed] = self.known(|table| table.ready(actor, local))?;
@@ -457,14 +467,14 @@ impl<'a> Walker<'a> {
         Ok(())
     }
 
-    /// The actions of an actor that look at others, which have been found out.
+    /// Returns an actor's actions that read other actors. They must be cached already.
     fn looking(&self, actor: usize, walk: &RandomWalk) -> &[TransitionId] {
         let Model { table, layout, .. } = &self.model;
         let looking = table.looking(actor, |of| layout.local(&walk.row, of));
         looking.expect("they were weighed")
     }
 
-    /// The same for all actors that look at others, because one of those has changed.
+    /// Recomputes the weights of all actors that read other actors, after one actor has changed.
     fn weigh_lookers(&mut self, walk: &mut RandomWalk) -> Result<(), Violation> {
         for actor in 0..self.model.table.actors() {
             if self.model.table.looks(actor) {
@@ -474,7 +484,7 @@ impl<'a> Walker<'a> {
         Ok(())
     }
 
-    /// Draws the next step, and how its message arrives. `None` if nothing happens any more.
+    /// Picks the next step at random, with the details of its arrival. `None` if the walk ends.
     fn draw(&mut self, walk: &mut RandomWalk) -> Result<Option<(Edge, Arrival)>, Violation> {
         let Faults {
             crashes,
@@ -497,6 +507,7 @@ impl<'a> Walker<'a> {
             if self.model.counts {
                 return Ok(Some(self.lose(lost, walk)));
             }
+            // Unless messages are counted, a loss is not a step, so go on to pick one.
             walk.flying_weight -= if keeps_order {
                 std::mem::take(&mut walk.flying[lost].weight)
             } else {
@@ -541,7 +552,7 @@ impl<'a> Walker<'a> {
         Ok(Some((self.act(drawn, walk), Arrival::default())))
     }
 
-    /// Loses a message, as a step of its own.
+    /// Loses the message at `index`, as a step of its own.
     fn lose(&self, lost: usize, walk: &mut RandomWalk) -> (Edge, Arrival) {
         let table = &self.model.table;
         let Flying { message, weight } = walk.flying.remove(lost);
@@ -559,7 +570,7 @@ impl<'a> Walker<'a> {
         (Edge::Lose(message), Arrival { again: false, past })
     }
 
-    /// Delivers the first message that is not lost on the channel of the one that was drawn.
+    /// Delivers the first message that is not lost on the channel of the one at `drawn_index`.
     fn arrive_in_order(
         &mut self,
         drawn: usize,
@@ -591,7 +602,7 @@ impl<'a> Walker<'a> {
         Ok((Edge::Receive(message, id), Arrival { again: false, past }))
     }
 
-    /// Whether a transition that takes this message out of flight leaves no channel too full.
+    /// Whether a transition, which consumes the message at `consumed_index`, overfills no channel.
     fn has_room(&self, id: TransitionId, gone: Option<usize>, walk: &RandomWalk) -> bool {
         let Some(most) = self.model.question.within.per_channel else {
             return true;
@@ -611,7 +622,7 @@ impl<'a> Walker<'a> {
         channels.iter().all(|it| count(it) <= usize::from(most))
     }
 
-    /// The action that a drawn number selects.
+    /// Returns the action that a random number below the total weight of all actions selects.
     fn act(&self, mut drawn: u32, walk: &RandomWalk) -> Edge {
         let table = &self.model.table;
         for (actor, all) in walk.acts.iter().enumerate() {
@@ -658,7 +669,8 @@ impl<'a> Walker<'a> {
         Ok((id != NOTHING).then_some(Edge::Restart(actor, id)))
     }
 
-    /// When nothing else can happen: the restart of an actor that is down, if restarts are allowed.
+    /// Called when nothing else can happen. If restarts are allowed, restarts a crashed actor half
+    /// of the time; otherwise the walk ends, and the actor stays down.
     fn last(&mut self, walk: &mut RandomWalk) -> Result<Option<Edge>, Violation> {
         if !self.model.question.faults.restarts {
             return Ok(None);
@@ -678,7 +690,7 @@ impl<'a> Walker<'a> {
         self.hit(actor, walk)
     }
 
-    /// Looks something up, and first works it out if it is not known yet.
+    /// Runs a lookup, resolving its cache misses until it succeeds.
     #[inline]
     fn known<T>(&mut self, ask: impl Fn(&Transitions<'_>) -> Result<T, Miss>) -> Computed<T> {
         loop {

@@ -1,5 +1,5 @@
-//! Finds which registers claims read, so that a search checks them only after a step that changes
-//! one.
+//! Computes which registers each claim reads, so that a search rechecks it only after a step that
+//! changes one of them.
 
 use crate::local::LocalState;
 use protocol::claim::DecidedBy;
@@ -7,7 +7,7 @@ use protocol::program::{Claim, ClaimId, Expr, Function, Program, RegisterId, Rol
 use protocol::visit;
 use std::collections::BTreeMap;
 
-/// The number of bits for groups. The groups from the last bit on share it.
+/// The width of a mask of groups. The last bit stands for all remaining groups.
 pub const BITS: usize = 64;
 
 /// Claims that read the same registers.
@@ -19,19 +19,19 @@ pub struct Group {
     pub reads: Reads,
 }
 
-/// The registers that a claim reads.
+/// The parts of a state that a claim reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reads {
     /// The registers of each role, in ascending order.
     pub registers: BTreeMap<usize, Vec<RegisterId>>,
     /// Whether it uses `alive(a)`: then every actor matters.
     pub alive: bool,
-    /// Whether it asks what is under way: then every step matters.
+    /// Whether it asks what is in flight: then every step matters.
     pub messages: bool,
 }
 
 impl Reads {
-    /// The registers that a claim of a program reads.
+    /// Computes the read set of a claim's main condition.
     pub fn of(claim: &Claim, program: &Program) -> Reads {
         let mut reads = Reads::default();
         read(&claim.condition.body, &mut reads);
@@ -44,7 +44,7 @@ impl Reads {
         reads
     }
 
-    /// Whether a step changes anything that is read of an actor of a role.
+    /// Whether two local states of a role differ in anything that is read.
     pub fn differ(&self, role: usize, before: &LocalState, after: &LocalState) -> bool {
         let Some(registers) = self.registers.get(&role) else {
             return false;
@@ -55,7 +55,7 @@ impl Reads {
     }
 }
 
-/// The groups of the claims that are checked in each state.
+/// Groups the claims that are checked in each state by their read sets.
 pub fn groups(program: &Program) -> Vec<Group> {
     let mut groups: Vec<Group> = Vec::new();
     for (id, claim) in program.numbered_claims() {
@@ -75,7 +75,7 @@ pub fn groups(program: &Program) -> Vec<Group> {
     groups
 }
 
-/// The registers that a claim reads, by role.
+/// Returns the registers that any condition of a claim reads, by role.
 pub fn read_by(claim: &Claim) -> BTreeMap<RoleId, Vec<RegisterId>> {
     let mut reads = Reads::default();
     for condition in claim.conditions() {
@@ -86,11 +86,12 @@ pub fn read_by(claim: &Claim) -> BTreeMap<RoleId, Vec<RegisterId>> {
     all.map(|(role, all)| (RoleId(role as u8), all)).collect()
 }
 
-/// Notes what an expression of a claim reads.
+/// Adds everything that an expression reads to a read set.
 fn read(expr: &Expr, reads: &mut Reads) {
     visit::expressions(expr, &mut |expr| match expr {
         Expr::Each(_, _, _, domain, _) => {
             if let Expr::Everyone(role) = **domain {
+                // An entry without registers still records that the claim ranges over this role.
                 reads.registers.entry(usize::from(role.0)).or_default();
             }
         }
@@ -106,7 +107,7 @@ fn read(expr: &Expr, reads: &mut Reads) {
     });
 }
 
-/// The groups, as bits, for which a step of an actor of a role changes anything.
+/// Returns a bit mask of the groups that a change of an actor's local state affects.
 pub fn touched(groups: &[Group], role: usize, before: &LocalState, after: &LocalState) -> u64 {
     let mut touched = 0;
     for (nth, group) in groups.iter().enumerate() {
@@ -117,7 +118,7 @@ pub fn touched(groups: &[Group], role: usize, before: &LocalState, after: &Local
     touched
 }
 
-/// The groups, as bits, that ask what is under way.
+/// Returns a bit mask of the groups that ask what is in flight.
 pub fn asking_of_messages(groups: &[Group]) -> u64 {
     let mut asking = 0;
     for (nth, group) in groups.iter().enumerate() {
@@ -128,8 +129,8 @@ pub fn asking_of_messages(groups: &[Group]) -> u64 {
     asking
 }
 
-/// The claims about what never happens to a value, with the registers that it reads. Those about a
-/// single register are left out.
+/// Returns the step invariants about computed values, with their read sets. Those about a single
+/// register are left out.
 pub fn followed(program: &Program) -> Vec<(ClaimId, Reads)> {
     let all = program.numbered_claims();
     all.filter(|(_, claim)| claim.is_followed())

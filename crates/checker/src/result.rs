@@ -1,4 +1,5 @@
-//! What is stored of a finding: numbers and words that mean the same in every later version.
+//! The stored form of a search's findings. It uses numbers and names that mean the same in every
+//! later version.
 
 use crate::finding::{Finding, Unit, Violation};
 use crate::growth::{Growth, Unbounded};
@@ -8,51 +9,51 @@ use protocol::program::{ClaimId, Program};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// How many of the registers and messages that grow are named.
+/// How many of the registers and messages with the most values are reported.
 const LARGEST_MAX: usize = 4;
 
-/// The result of a search, as far as it is needed later.
+/// The part of a [`Finding`] that is cached in `.checks`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchResult {
     /// The number of states, walks or runs, depending on `counted`.
     pub states: u64,
-    /// The number of steps between them.
+    /// The number of transitions between them.
     pub transitions: u64,
     /// The greatest distance of a state from the start, in steps; for random walks, the length of
     /// the longest one.
     pub depth: u32,
     /// Whether the search covered everything that it was asked for.
     pub complete: bool,
-    /// What `states` counts.
+    /// The unit of `states`.
     pub counted: Unit,
     /// The `possible` and `eventually` claims for which the search has no verdict.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub undecided: Vec<String>,
-    /// What grows without end, if the search stopped because of it.
+    /// The cause of an infinite state space, if the search stopped because of one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unbounded: Option<Unbounded>,
-    /// If the search stopped before its end: the registers and messages with most values, and how
-    /// many they have.
+    /// If the search did not finish: the registers and messages with the most distinct values, and
+    /// how many they have.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub largest: Vec<(usize, String)>,
     /// The goals that were reached.
     pub goals: Vec<String>,
     /// How runs ended, and how often.
     pub outcomes: BTreeMap<String, u64>,
-    /// The invariant that breaks without the lines that a scene leaves out; empty if there is none.
+    /// The description of the violated claim or the runtime error; empty if there is none.
     pub broken: String,
-    /// The run that a scene asked for, as [`simulation::moves::written`] writes it.
+    /// The run that a scene asked for, encoded by [`simulation::moves::encode_moves`].
     pub run: Vec<u32>,
     /// If that run ends in a loop, the number of moves before it; if nothing more has to happen,
     /// the number of all moves.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub repeats_from: Option<usize>,
-    /// A run for each outcome, as links write it.
+    /// A run for each outcome, in the format of links.
     pub endings: BTreeMap<String, String>,
 }
 
 impl SearchResult {
-    /// What is stored of a finding, except its runs.
+    /// Converts a finding, leaving out its runs.
     pub fn of(finding: &Finding, program: &Program) -> SearchResult {
         let name = |claim: &ClaimId| program.claims[*claim].name.clone();
         SearchResult {
@@ -78,14 +79,14 @@ impl SearchResult {
         }
     }
 
-    /// The claim that is broken. `None` if there is none, or if a rule causes a runtime error.
+    /// Returns the violated claim. `None` if there is none, or if the violation is a runtime error.
     pub fn broken_claim(&self, program: &Program) -> Option<ClaimId> {
         let mut claims = program.numbered_claims().map(|(claim, _)| claim);
         claims.find(|claim| description(program, *claim) == self.broken)
     }
 }
 
-/// The registers and messages with most values, in words.
+/// Returns the registers and messages with the most distinct values, each as count and label.
 fn largest(program: &Program, growth: &Growth) -> Vec<(usize, String)> {
     let register = |((role, register), values): (&(usize, usize), &usize)| {
         let role = &program.roles[*role];
@@ -102,8 +103,8 @@ fn largest(program: &Program, growth: &Growth) -> Vec<(usize, String)> {
     all
 }
 
-/// How results and messages call a broken claim: by its name or, if it says what never happens, by
-/// what has happened: `` `highest` of an acceptor decreases ``.
+/// Describes a violated claim for results and messages: by its name or, for a step invariant, by
+/// what happened: `` `highest` of an acceptor decreases ``.
 pub fn description(program: &Program, claim: ClaimId) -> String {
     let claim = &program.claims[claim];
     let ClaimKind::Never(never) = claim.kind else {

@@ -1,5 +1,6 @@
-//! How a state is written as a row of words: sixteen bits per actor for its local state, then one
-//! bit for each message that may be in flight.
+//! The packed form of a state, called a row: an array of 64-bit words. It has 16 bits per actor for
+//! the number of its local state, four actors to a word, and then one bit for each interned
+//! message, which is set while that message is in flight.
 
 use std::iter::successors;
 
@@ -13,7 +14,7 @@ pub struct Layout {
 }
 
 impl Layout {
-    /// For this number of actors, with room for at least this number of messages.
+    /// Creates a layout for this many actors, with room for at least this many messages.
     pub fn new(actors: usize, messages: usize) -> Layout {
         let locals = actors.div_ceil(4);
         Layout {
@@ -22,18 +23,18 @@ impl Layout {
         }
     }
 
-    /// How many messages a row has room for.
+    /// Returns how many messages a row has room for.
     pub fn messages(self) -> usize {
         (self.width - self.locals) * 64
     }
 
-    /// The local state of an actor.
+    /// Returns the number of an actor's local state.
     #[inline]
     pub fn local(self, row: &[u64], actor: usize) -> u16 {
         (row[actor / 4] >> (actor % 4 * 16) & 0xFFFF) as u16
     }
 
-    /// Writes the local state of an actor.
+    /// Sets the number of an actor's local state.
     #[inline]
     pub fn set_local(self, row: &mut [u64], actor: usize, local: u16) {
         let shift = actor % 4 * 16;
@@ -58,7 +59,7 @@ impl Layout {
         row[self.locals + message as usize / 64] &= !(1 << (message % 64));
     }
 
-    /// The messages in flight, in the order of their numbers.
+    /// Iterates over the messages in flight, in the order of their numbers.
     pub fn flying(self, row: &[u64]) -> impl Iterator<Item = u32> {
         (0..).zip(&row[self.locals..]).flat_map(|(at, word)| {
             let rests = successors(Some(*word), |rest| Some(rest & rest.wrapping_sub(1)))
@@ -67,8 +68,8 @@ impl Layout {
         })
     }
 
-    /// Calls `visit` with each message in flight that is also in `among`, which gives the bits of
-    /// one word at a time. Messages are visited in the order of their numbers.
+    /// Calls `visit` with each message in flight that is also in a bit set, in the order of their
+    /// numbers. `mask_word` returns one word of that set.
     #[inline]
     pub fn each(self, row: &[u64], among: impl Fn(usize) -> u64, mut visit: impl FnMut(u32)) {
         for (at, word) in row[self.locals..].iter().enumerate() {

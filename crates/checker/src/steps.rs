@@ -1,12 +1,13 @@
-//! Checks step invariants about a value of several registers. Each combination of the registers
-//! that such a value reads is evaluated once.
+//! Checks step invariants about values that are computed from several registers. Results are cached
+//! by the combination of registers that a value reads.
 //!
 //! A step invariant about a single register can be checked on the step of one actor, whatever the
-//! others do (`transitions.rs`). A value of several registers is evaluated before and after a step,
-//! for each member that the invariant names, with the names that actors have before the step: what
-//! is checked is the step itself, not the representative of the state that it leads to. As with
-//! claims, results are remembered by *views*, the values that are read. But here it matters which
-//! actor has which view, because the invariant is checked for each of them.
+//! others do (`transitions.rs`). A computed value is evaluated before and after a step, for each
+//! binding of the invariant's quantified variables, with the names that actors have before the
+//! step: what is checked is the step itself, not the canonical form of the state that it leads to.
+//! As in `properties.rs`, the cache key is made of *projections*, the values that are read. But
+//! here it matters which actor has which projection, because the invariant is checked for each of
+//! them.
 
 use crate::finding::Violation;
 use crate::properties::{KEYED_MAX, SLOTS, Views, seen, slot};
@@ -19,26 +20,25 @@ use protocol::value::Value;
 use rustc_hash::FxHashMap;
 use simulation::claims::{keeps, values};
 
-/// An empty slot: no view has this number, because there are fewer local states.
+/// Marks an empty slot. No key has this value, because projections are numbered below 65,535.
 const EMPTY: u128 = u128::MAX;
-/// How many bytes of values are remembered before all are forgotten.
+/// The size of the cached values, in bytes, at which the cache is cleared.
 const BYTES_MAX: usize = 1 << 24;
 
-/// Checks steps, and remembers values.
+/// Checks steps against all step invariants about computed values.
 pub struct Steps {
     all: Vec<WatchedValue>,
 }
 
-/// A value to which something never happens.
+/// One step invariant, with the cache of its values.
 struct WatchedValue {
     claim: ClaimId,
     reads: Reads,
     /// The actors that the value depends on, and their roles.
     actors: Vec<(usize, usize)>,
-    /// For each role, the views of its local states.
+    /// For each role, the projections of its local states.
     views: Vec<Views>,
-    /// Combinations of views and the numbers of their values, each in the slot that its hash
-    /// selects.
+    /// A direct-mapped cache from combinations of projections to indices into `values`.
     slots: Vec<(u128, u32)>,
     numbers: FxHashMap<Held, u32>,
     found: Vec<Held>,
@@ -46,11 +46,11 @@ struct WatchedValue {
     bytes: usize,
 }
 
-/// The value for each member that the step invariant names, or why there is none.
+/// The value for each binding of a step invariant's quantified variables, or the runtime error.
 type Held = Computed<Vec<Value>>;
 
 impl Steps {
-    /// Nothing judged yet.
+    /// Creates a checker with empty caches.
     pub fn new(table: &Transitions<'_>) -> Steps {
         let program = table.program();
         let mut all = Vec::new();
@@ -70,7 +70,7 @@ impl Steps {
         Steps { all }
     }
 
-    /// Checks the state that a search begins in: evaluating a value may cause a runtime error.
+    /// Checks an initial state, in which evaluating a value may already cause a runtime error.
     pub fn at_start(
         &mut self,
         table: &Transitions<'_>,
@@ -80,7 +80,7 @@ impl Steps {
         self.broken(table, layout, row, row)
     }
 
-    /// The violation by a step from one state to another.
+    /// Returns the first violation by a step from one state to another.
     pub fn broken(
         &mut self,
         table: &Transitions<'_>,
@@ -89,6 +89,7 @@ impl Steps {
         after: &[u64],
     ) -> Option<Violation> {
         self.all.iter_mut().find_map(|followed| {
+            // Clearing between the two lookups would invalidate the first index.
             if followed.bytes > BYTES_MAX {
                 followed.forget();
             }
@@ -108,7 +109,7 @@ impl WatchedValue {
         self.bytes = 0;
     }
 
-    /// The number of the values in a state.
+    /// Returns the index of the invariant's values in a state, from the cache if possible.
     fn held(&mut self, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> u32 {
         if self.slots.is_empty() {
             return self.evaluate(table, layout, row);
@@ -128,6 +129,7 @@ impl WatchedValue {
         self.slots[slot].1
     }
 
+    /// Evaluates the invariant in a state, interns its values, and returns their index.
     fn evaluate(&mut self, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> u32 {
         let seen = seen(0, table, layout, row);
         let claim = &table.program().claims[self.claim];

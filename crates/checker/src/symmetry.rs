@@ -1,11 +1,11 @@
-//! Symmetry reduction: states that differ only in which of several interchangeable actors is which
-//! count as one.
+//! Symmetry reduction: merges states that differ only by a permutation of interchangeable actors.
 //!
-//! [`crate::checker`] explains why this is sound; this is how it works. Of all states that differ
-//! only in names, the search keeps one. Interchangeable actors are sorted by a key that does not
-//! depend on names, made of their local state and the messages to and from them. If several have
-//! the same key, their possible orders are tried, and the smallest row is kept. If there are too
-//! many orders to try, some of these states stay separate, which costs memory and nothing else.
+//! The [crate documentation](crate) explains why this is sound; this is how it works. Of all states
+//! that differ only in names, the search keeps one. Interchangeable actors are sorted by a key that
+//! does not depend on names, made of their local state and the messages to and from them. If
+//! several have the same key, their possible orders are tried, and the smallest row is kept. If
+//! there are too many orders to try, some of these states stay separate, which costs memory and
+//! nothing else.
 
 use crate::interchangeable::{BLOCK_MAX, Blocks, permuted, permuted_message};
 use crate::row::Layout;
@@ -14,27 +14,29 @@ use protocol::value::ActorId;
 
 /// The maximum number of orders that are tried for actors with the same key.
 const TRIED_MAX: usize = 24;
-/// An image that is not known yet, and one that cannot be had because the numbers have run out.
+/// Marks an image that has not been computed yet.
 const UNKNOWN: u32 = u32::MAX;
+/// Marks an image that cannot be interned, because its role has too many local states.
 const NO_ROOM: u32 = u32::MAX - 1;
 
 /// All permutations of the interchangeable actors of a cast.
 pub struct Symmetry {
     blocks: Blocks,
-    /// For each block, the orders to try, by the pattern of ties.
+    /// For each class, the orders to try, by the pattern of ties.
     arrangements: Vec<Vec<Vec<Vec<u8>>>>,
     permutations: Vec<Permutation>,
     bytes: usize,
 }
 
-/// A permutation: the new position of each actor, and the images of local states and messages.
+/// A permutation: the new position of each actor, and the cached images of local states and
+/// messages.
 struct Permutation {
     who: Vec<u8>,
     locals: Vec<Vec<u32>>,
     messages: Vec<u32>,
 }
 
-/// Memory for sorting the actors of a row, used again and again.
+/// Reusable buffers for sorting the actors of a row.
 #[derive(Default)]
 pub struct Scratch {
     keys: Vec<(u64, u64)>,
@@ -44,11 +46,13 @@ pub struct Scratch {
 }
 
 impl Symmetry {
-    /// No images known yet.
+    /// Enumerates all permutations. The first is the identity.
     pub fn new(table: &Transitions<'_>) -> Symmetry {
         let n_roles = table.program().roles.len();
         let n_actors = u8::try_from(table.actors()).expect("a cast has fewer actors");
 
+        // The index of a permutation is a mixed-radix number with one digit per class: the
+        // lexicographic rank of that class's order. `find_candidates` relies on this.
         let mut all: Vec<Vec<u8>> = vec![(0..n_actors).collect()];
         for actors in &table.blocks.blocks {
             let block: Vec<u8> = actors.iter().map(|actor| *actor as u8).collect();
@@ -80,7 +84,7 @@ impl Symmetry {
         }
     }
 
-    /// The approximate size of the known images in bytes.
+    /// Returns the approximate size of the cached images.
     pub fn bytes(&self) -> usize {
         self.bytes
     }
@@ -92,13 +96,13 @@ impl Symmetry {
             .map(|permutation| permutation.who.as_slice())
     }
 
-    /// The new position of every actor under a permutation.
+    /// Returns the permutation with this index, as the new position of every actor.
     pub fn who(&self, nth: usize) -> &[u8] {
         &self.permutations[nth].who
     }
 
     /// Sorts interchangeable actors, so that a row represents all states that differ from it only
-    /// in names. Returns the permutation that does it.
+    /// in names. Returns the index of the permutation that does it.
     #[inline]
     pub fn order(
         &self,
@@ -115,6 +119,7 @@ impl Symmetry {
         let Scratch {
             orders, best, next, ..
         } = scratch;
+        // Only the identity: the row is sorted already.
         if orders[..] == [0] {
             return Ok(0);
         }
@@ -129,15 +134,15 @@ impl Symmetry {
             }
         }
 
-        // If no image has a number, the row represents itself.
+        // If no image could be interned, the row represents itself.
         if !best.is_empty() {
             row.copy_from_slice(best);
         }
         Ok(chosen)
     }
 
-    /// Writes the permutations that sort the actors of each block by their keys into
-    /// `scratch.orders`.
+    /// Writes the indices of the permutations that sort the actors of each class by their keys into
+    /// `scratch.candidates`.
     fn candidates(
         &self,
         table: &Transitions<'_>,
@@ -166,7 +171,7 @@ impl Symmetry {
                 (places, ties) = sorted(keys);
             }
 
-            // Every order of the earlier blocks goes with every order of this one.
+            // Every order of the earlier classes combines with every order of this one.
             let count = block.len();
             let n_orders: usize = (1..=count).product();
             let before = all.len();
@@ -187,7 +192,7 @@ impl Symmetry {
         }
     }
 
-    /// Works out the image of a local state or a message.
+    /// Computes the missing image of a local state or a message.
     pub fn fill(&mut self, miss: Miss, table: &mut Transitions<'_>) {
         match miss {
             Miss::Image(nth, role, local) => {
@@ -229,7 +234,7 @@ impl Symmetry {
     }
 }
 
-/// Makes room for an image, and returns how many more bytes that takes.
+/// Extends `images` to include `index`, and returns how many more bytes that takes.
 fn grow(known: &mut Vec<u32>, at: usize) -> usize {
     let before = known.len();
     known.resize(before.max(at + 1), UNKNOWN);
@@ -237,8 +242,7 @@ fn grow(known: &mut Vec<u32>, at: usize) -> usize {
 }
 
 impl Permutation {
-    /// Writes the image of `row` into `next`. Returns `false` if there is no number for a local
-    /// state.
+    /// Writes the image of `row` into `out`. Returns `false` if a local state cannot be interned.
     #[inline]
     fn apply(
         &self,
@@ -289,7 +293,7 @@ impl Permutation {
     }
 }
 
-/// A hash of the messages to or from an actor, whatever their order.
+/// Hashes the messages to or from an actor, regardless of their order.
 fn shape_of_messages(table: &Transitions<'_>, layout: Layout, row: &[u64], actor: usize) -> u64 {
     let mut sum = 0u64;
     layout.each(
@@ -298,14 +302,16 @@ fn shape_of_messages(table: &Transitions<'_>, layout: Layout, row: &[u64], actor
         |message| {
             let is_to = u64::from(table.receiver(message) == actor);
             let shape = table.message_shape(message) ^ is_to;
+            // Mix before adding, or flipping the low bits of two hashes could cancel out. The
+            // multiplier is 2⁶⁴ divided by the golden ratio.
             sum = sum.wrapping_add((shape ^ shape >> 29).wrapping_mul(0x9E37_79B9_7F4A_7C15));
         },
     );
     sum
 }
 
-/// Sorts the positions of a few keys. Also returns a bit for each place whose key equals that of
-/// the place before it.
+/// Returns the indices of a few keys in sorted order, by insertion sort. Also returns a mask of
+/// ties: bit `i` is set if the sorted keys `i` and `i + 1` are equal.
 #[inline]
 fn sorted(keys: &[(u64, u64)]) -> ([u8; BLOCK_MAX], usize) {
     let mut places = [0u8; BLOCK_MAX];
@@ -325,13 +331,14 @@ fn sorted(keys: &[(u64, u64)]) -> ([u8; BLOCK_MAX], usize) {
     (places, ties)
 }
 
-/// The position, in the lexicographic order of all permutations, of the one that moves the actor at
-/// `order[place]` to `place`.
+/// Returns the lexicographic rank of the permutation of `n` actors that moves the actor at
+/// `order(position)` to `position`.
 #[inline]
 fn rank(order: impl Fn(usize) -> u8, n: usize) -> usize {
     let mut places = [0u8; BLOCK_MAX];
     (0..n).for_each(|place| places[usize::from(order(place))] = place as u8);
 
+    // The Lehmer code of the permutation, read as a number in the factorial number system.
     let mut rank = 0;
     for nth in 0..n {
         let later = places[nth + 1..n].iter();
@@ -341,13 +348,13 @@ fn rank(order: impl Fn(usize) -> u8, n: usize) -> usize {
     rank
 }
 
-/// For each pattern of ties among `n` sorted keys, as [`sorted`] returns it: the orders of the
-/// places that leave the keys sorted. Only one order if there would be too many.
+/// Returns, for each mask of ties among `n` sorted keys (see [`sort_keys`]), the orders that leave
+/// the keys sorted. Only the identity if there would be too many.
 fn arrangements(n: usize) -> Vec<Vec<Vec<u8>>> {
     let all = orders(&(0..n as u8).collect::<Vec<u8>>());
     let mut arrangements = Vec::new();
     for ties in 0..1 << n.saturating_sub(1) {
-        // Places whose keys are equal belong to one group.
+        // Positions with equal keys belong to one group.
         let group = |place: u8| {
             let before = 0..usize::from(place);
             before.filter(|at| ties >> at & 1 == 0).count()
@@ -366,7 +373,7 @@ fn arrangements(n: usize) -> Vec<Vec<Vec<u8>>> {
     arrangements
 }
 
-/// All orders of some actors, in lexicographic order.
+/// Returns all permutations of some items, in lexicographic order.
 fn orders<T: Copy>(actors: &[T]) -> Vec<Vec<T>> {
     if actors.len() <= 1 {
         return vec![actors.to_vec()];

@@ -1,5 +1,4 @@
-//! Runs parts of a task at the same time, or one after the other in a web page, which has only one
-//! thread.
+//! Scoped threads, with a sequential fallback for WebAssembly, which has only one thread.
 
 #[cfg(not(target_family = "wasm"))]
 pub use std::thread::scope;
@@ -7,12 +6,12 @@ pub use std::thread::scope;
 #[cfg(target_family = "wasm")]
 pub use in_turns::scope;
 
-/// What [`std::thread::scope`] offers, on one thread.
+/// The interface of [`std::thread::scope`], on one thread.
 #[cfg(target_family = "wasm")]
 mod in_turns {
     use std::convert::Infallible;
 
-    /// Runs the task, and each of its parts as soon as it is spawned.
+    /// Runs the task, and each job as soon as it is spawned.
     pub fn scope<T>(task: impl FnOnce(&Scope) -> T) -> T {
         task(&Scope)
     }
@@ -25,7 +24,7 @@ mod in_turns {
         }
     }
 
-    /// The result of a part.
+    /// The result of a job that has already run.
     pub struct Finished<T>(T);
 
     impl<T> Finished<T> {

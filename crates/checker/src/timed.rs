@@ -1,15 +1,15 @@
 //! Timed runs: messages travel and actors wait for as long as they do on a page.
 //!
-//! In a search of every order, and in a random walk, an action that waits `after` some milliseconds
-//! may happen at any moment. A protocol that depends on durations (a lease that its holder gives up
+//! In an exhaustive search and in a random walk, an action that waits `after` some milliseconds may
+//! happen at any moment. A protocol that depends on durations (a lease that its holder gives up
 //! before the server takes it back) breaks there, although it does not break on a clock. Timed runs
-//! play the timeline of [`simulation::timeline`]: actors act by themselves, each run has a
-//! seed for its latencies and waits, and chance does what a reader may do: click an actor that acts
-//! by hand, lose a message, crash and restart an actor, isolate an actor for a while and heal it.
-//! This is testing, not proof: a claim that no run breaks may still break.
+//! use the simulator in [`simulation::timeline`]: actors act by themselves, each run has a seed for
+//! its latencies and timers, and random clicks do what a reader may do: start a manual action, lose
+//! a message, crash and restart an actor, isolate an actor for a while and heal it. This is
+//! testing, not proof: a claim that no run violates may still be false.
 //!
-//! A run that breaks a claim consists of a seed and some clicks. Clicks are removed and happen
-//! sooner, as long as the claim still breaks.
+//! A counterexample consists of a seed and some clicks. It is minimized by removing clicks and
+//! moving them earlier, as long as the claim is still violated.
 
 use crate::compiled::{Compiled, View, Word, word};
 use crate::finding::{Counterexample, Finding, Unit, Violation};
@@ -28,23 +28,24 @@ use simulation::timing::Timing;
 use simulation::world::{Rules, World};
 use std::collections::BTreeSet;
 
-/// The length of a run in milliseconds, and the maximum number of events in it.
+/// The length of a run, in milliseconds.
 const RUN_MS: u32 = 60_000;
+/// The number of events after which a run stops, well before the simulator would report an error.
 const RUN_EVENTS: usize = EVENTS_MAX / 2;
 /// The longest pause between two random actions or faults, in milliseconds.
 const PAUSE_MS: u32 = 1_500;
-/// Out of this many random actions or faults, one each is a crash, a restart, a loss, an isolation,
-/// and the end of one.
+/// Out of this many rolls, one each is a crash (0), a restart (1), a loss (2), an isolation or
+/// partition (3), and the end of one (4). The others are actions.
 const RARE: u32 = 12;
 /// The maximum number of runs between two progress reports.
 const ROUND: u32 = 256;
-/// How much later a claim may break once a click is removed, because other messages then take
-/// longer.
+/// How much later a violation may occur once a click is removed, because other messages then get
+/// other latencies.
 const LATER_MS: u32 = 10_000;
-/// How many shorter pauses are tried before each click of a run that breaks a claim.
+/// How many shorter pauses are tried before each click of a counterexample.
 const PAUSES: u32 = 64;
 
-/// Plays this many runs, until one of them breaks a claim.
+/// Plays `runs` timed runs, or fewer if one finds a violation.
 pub fn search(
     question: &Question<'_>,
     seed: u32,
@@ -97,7 +98,8 @@ pub fn search(
     finding
 }
 
-/// One thread's runs.
+/// Plays one thread's share of the runs. Stops at the first counterexample, and returns it with the
+/// index of its run.
 fn many(
     question: &Question<'_>,
     seed: u32,
@@ -175,6 +177,7 @@ impl<'a> TimedRun<'a> {
         loop {
             at += 1 + self.chance.below(PAUSE_MS);
             let played = timeline.run(stage, Until::Time(at));
+            // A violation among the events before a runtime error comes first.
             self.judge(&timeline.events)?;
             played?;
 
@@ -191,7 +194,7 @@ impl<'a> TimedRun<'a> {
         }
     }
 
-    /// Chooses the next random action or fault.
+    /// Picks the next action or fault at random.
     fn choose(&mut self, stage: Stage<'_>, timeline: &Timeline) -> Computed<Option<Act>> {
         let mut acts = Vec::new();
         for actor in self.question.rules.cluster.actors() {
@@ -209,7 +212,7 @@ impl<'a> TimedRun<'a> {
         Ok((count > 0).then(|| from[self.chance.below(count) as usize]))
     }
 
-    /// The faults that can happen now, of the kind that `drawn` selects.
+    /// Returns the faults that can happen now, of the kind that `roll` selects: see [`FAULT_ODDS`].
     fn faults(&self, drawn: u32, comes_back: bool, world: &World) -> Vec<Act> {
         let Question { rules, faults, .. } = self.question;
         let all: Vec<ActorId> = rules.cluster.actors().collect();
@@ -235,6 +238,7 @@ impl<'a> TimedRun<'a> {
             _ => &[],
         };
 
+        // Healing needs an actor that is cut off; isolating or splitting needs one that is not.
         for actor in inside.filter(|it| world.actors[**it].is_cut_off() == (drawn == 4)) {
             acts.extend(network.iter().map(|fault| Act::Actor(*fault, *actor)));
         }
@@ -251,7 +255,8 @@ impl<'a> TimedRun<'a> {
         wrong.map_or(Ok(()), |(_, wrong)| Err(wrong))
     }
 
-    /// The run without the clicks and without the pauses that the violation does not need.
+    /// Turns the run into a counterexample, without the clicks and pauses that the violation does
+    /// not need.
     fn shortened(self, violation: Violation) -> Counterexample {
         let mut best = broken(violation, self.events);
         let end = best.events.last().map_or(0, |event| event.at).max(1);
@@ -277,13 +282,13 @@ impl<'a> TimedRun<'a> {
     }
 }
 
-/// The claims of a question, compiled where possible.
+/// Checks the events of timed runs against the claims, which are compiled where possible.
 struct TimedClaims<'a> {
     question: &'a Question<'a>,
     compiled: Vec<Option<Compiled>>,
-    /// Whether a claim asks what is under way.
+    /// Whether a claim asks what is in flight.
     counts: bool,
-    /// Whether a claim says what never happens to a value of several actors.
+    /// Whether there is a step invariant about a computed value.
     follows: bool,
 }
 
@@ -299,7 +304,7 @@ impl<'a> TimedClaims<'a> {
         }
     }
 
-    /// Applies events one by one, and returns the first violation and its position.
+    /// Applies events one by one, and returns the first violation with the index of its event.
     fn events(
         &self,
         events: &[Event],
@@ -312,7 +317,7 @@ impl<'a> TimedClaims<'a> {
             .find_map(|(nth, event)| Some((nth, self.event(event, world, goals).err()?)))
     }
 
-    /// Applies an event, and checks it and the state after it.
+    /// Applies an event, and checks both the step and the state after it.
     fn event(
         &self,
         event: &Event,
@@ -348,7 +353,7 @@ impl<'a> TimedClaims<'a> {
         self.state(world, goals)
     }
 
-    /// Checks a step against the claims about what never happens to values of several actors.
+    /// Checks a step against the step invariants about computed values.
     fn followed(&self, before: &World, after: &World) -> Result<(), Violation> {
         let rules = self.question.rules;
         let claims = rules.program.numbered_claims();
@@ -399,7 +404,7 @@ impl<'a> TimedClaims<'a> {
     }
 }
 
-/// What it takes to play a run again with other clicks.
+/// Replays a run with the same timing but other clicks.
 struct Replay<'a> {
     asked: &'a TimedClaims<'a>,
     timing: &'a Timing,
@@ -427,8 +432,8 @@ impl Replay<'_> {
         (found == *violation).then(|| broken(found, events))
     }
 
-    /// Shortens the pauses before clicks, the first one first, if fewer events then lead to the
-    /// same violation: what repeats by itself until somebody clicks is of no interest.
+    /// Shortens the pause before each click in turn, if fewer events then lead to the same
+    /// violation. Whatever repeats by itself until somebody clicks is of no interest.
     fn sooner(&self, mut clicks: Vec<Click>, mut best: Counterexample) -> Counterexample {
         for nth in 0..clicks.len() {
             let before = nth.checked_sub(1).map_or(0, |before| clicks[before].at);

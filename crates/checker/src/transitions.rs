@@ -1,9 +1,8 @@
-//! Numbers local states and messages, and looks up what a message does in a local state.
+//! Interns local states and messages, and memoizes the transitions of single actors.
 //!
-//! Rules are pure, so what an actor in some local state does with some message is computed once and
-//! remembered; from then on, a search only moves numbers. Many threads may look things up at the
-//! same time. What is not known yet is a [`Miss`], which one of them fills in while the others
-//! wait.
+//! Rules are pure, so the effect of a message on an actor in some local state is computed once and
+//! cached; from then on, a search only handles numbers. Many threads may look up transitions at the
+//! same time. An absent entry is a [`CacheMiss`], which one thread resolves while the others wait.
 
 use crate::compiled::{Word, word};
 use crate::interchangeable::Blocks;
@@ -23,20 +22,20 @@ use std::hash::BuildHasher;
 
 /// The maximum number of local states of one role: more do not fit into sixteen bits.
 pub const LOCALS_MAX: usize = 65_535;
-/// More local states than a single walk adds.
+/// A safety margin: more local states than a single random walk adds.
 const ROOM: usize = 4_096;
 
-/// The number of a [`Transition`].
+/// The index of a [`Transition`]. The first three values are sentinels.
 pub type TransitionId = u32;
 
 /// Not computed yet.
 const UNKNOWN: TransitionId = 0;
-/// It changes nothing and sends nothing, so it is not a transition.
+/// The step changes nothing and sends nothing, so it is not a transition.
 pub const NOTHING: TransitionId = 1;
-/// The message is queued, and its guards do not hold yet or others that wait are handled before it.
+/// The message stays queued: its guards do not hold yet, or older messages are handled first.
 pub const LATER: TransitionId = 2;
 
-/// What one actor does in a step, in numbers.
+/// The effect of one step of one actor, in terms of interned states and messages.
 #[derive(Clone, Debug, Default)]
 pub struct Transition {
     /// The actor's local state afterwards.
@@ -45,71 +44,71 @@ pub struct Transition {
     pub sends: Vec<u32>,
     /// The rules that ran, in order.
     pub rules: Vec<u8>,
-    /// The parameter of the first one, if that is an action that has one.
+    /// The argument of the first rule, if that is an action with a parameter.
     pub chosen: Option<Box<Value>>,
     /// Whether it handles the message that has waited longest.
     pub handles: bool,
-    /// The intermediate local states, if the actor goes on by itself, and how many messages it has
-    /// sent by then.
+    /// The intermediate local states, if the actor continues by itself, each with the number of
+    /// messages sent up to then.
     pub between: Vec<(u16, usize)>,
-    /// The first claim about a single register that it breaks.
+    /// The first step invariant about a single register that it violates.
     pub breaks: Option<ClaimId>,
-    /// Whether it may change another value to which something never happens.
+    /// Whether it changes an input of a step invariant about a computed value.
     pub is_followed: bool,
-    /// Whether it is an action that waited for time.
+    /// Whether it is a timed action.
     pub is_timed: bool,
-    /// Whether it is an action by hand.
+    /// Whether it is a manual action.
     pub is_click: bool,
-    /// The groups of claims, as bits, for which it changes anything.
+    /// A bit mask of the groups of claims whose inputs it changes.
     pub touched: u64,
 }
 
-/// The maximum number of actors in the search of a protocol whose actors look at each other.
+/// The maximum number of actors in a search if actions read the registers of other actors.
 const LOOKED_AT_MAX: usize = 16;
 
-/// The local states of all actors, for an action that looks at their registers.
+/// The local states of all actors: the cache key for actions that read other actors.
 pub type View = [u16; LOOKED_AT_MAX];
 
-/// Something that is not known yet; [`Transitions::fill`] works it out.
+/// An absent cache entry, which [`crate::model::Model::resolve_miss`] can compute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Miss {
     /// The effect of a message on its receiver in a local state.
     Receive(u16, u32),
-    /// What an actor in a local state can do by itself.
+    /// The actions of an actor in a local state.
     Actions(usize, u16),
-    /// What an actor can do that looks at others, if they are in these local states.
+    /// The actions of an actor that read other actors, given the local states of all.
     Look(usize, View),
     /// The effect of a crash.
     Crash(usize, u16),
     /// The effect of a restart.
     Restart(usize, u16),
-    /// The number of one more copy of this message.
+    /// The number of the next copy of this message.
     Copy(u32),
-    /// The image of a local state of a role under a permutation of actors.
+    /// The image of a local state under a permutation: permutation, role and local state.
     Image(usize, usize, u16),
     /// The image of a message under a permutation of actors.
     MessageImage(usize, u32),
     /// The effect that a message can still have on its receiver in a local state.
     Use(u32, u16),
-    /// Whether all answers to a message are dead at its sender in a local state.
+    /// Whether all replies to a message are dead at its sender in a local state.
     Answers(u32, u16),
-    /// Room for another message in a row.
+    /// A message has a number for which rows have no bit yet.
     Wide,
 }
 
-/// What is known about an actor in one local state.
+/// The cached transitions of an actor in one local state.
 #[derive(Clone, Debug, Default)]
 struct KnownState {
+    /// The effect of each message, by its index among those to this actor.
     receive: Vec<TransitionId>,
     actions: Option<Vec<TransitionId>>,
-    /// How many of these actions are by hand, how many others do not wait, and how many wait for
-    /// time.
+    /// How many of these actions are manual, immediate and timed, in this order.
     ready: [u32; 3],
     crash: TransitionId,
     restart: TransitionId,
 }
 
-/// The numbered local states, messages and transitions of a program and a cast.
+/// The interned local states, messages and transitions of a program and a cast.
 pub struct Transitions<'a> {
     /// The protocol and the cast.
     pub rules: Rules<'a>,
@@ -117,20 +116,21 @@ pub struct Transitions<'a> {
     pub blocks: Blocks,
     /// The claims that are checked, in groups that read the same registers.
     pub groups: Vec<Group>,
-    /// The groups, as bits, that ask what is under way.
+    /// A bit mask of the groups that ask what is in flight.
     pub watching: u64,
     /// The messages that they ask about, as bits.
     asked: u64,
     /// The messages whose every arrival is a step, as bits.
     counted: u64,
-    /// The registers that such values read.
+    /// The read sets of the step invariants about computed values.
     followed: Vec<Reads>,
-    /// Whether states differ by the number of actions by hand on the way to them.
+    /// Whether the number of clicks so far is part of a state.
     pub counts_clicks: bool,
     drive: Drive,
     /// Whether a crash and the restart after it are one transition.
     at_once: bool,
     roles: Vec<usize>,
+    /// For each role, a hash table of indices into `locals`, which avoids storing each state twice.
     numbers: Vec<HashTable<u16>>,
     locals: Vec<Vec<LocalState>>,
     words: Vec<Vec<Vec<Word>>>,
@@ -139,10 +139,11 @@ pub struct Transitions<'a> {
     messages: Vec<InFlight>,
     message_numbers: FxHashMap<InFlight, u32>,
     receivers: Vec<u8>,
-    /// For each message, its position among those to the same actor.
+    /// For each message, its index among those to the same actor. This keeps the caches dense.
     places: Vec<u32>,
+    /// For each message, the number of its next copy. `UNKNOWN` is 0, which is never a later copy.
     copies: Vec<u32>,
-    /// For each message, the same one with one fewer before it; for the first of a channel, itself.
+    /// For each message, the number of its previous copy; for a first copy, its own.
     nearer: Vec<u32>,
     /// The messages of each channel, as bits.
     messages_on: Vec<Vec<u64>>,
@@ -150,15 +151,16 @@ pub struct Transitions<'a> {
     messages_of: Vec<Vec<u64>>,
     arriving: Vec<u32>,
     transitions: Vec<Transition>,
+    /// The cached transitions, by actor and local state.
     known: Vec<Vec<KnownState>>,
-    /// Whether each actor has actions that look at others.
+    /// Whether each actor has actions that read the registers of others.
     looks: Vec<bool>,
-    /// What these do.
+    /// The cached transitions of those actions.
     looked: FxHashMap<(usize, View), Vec<TransitionId>>,
     bytes: usize,
 }
 
-/// The registers of all actors in a [`View`].
+/// The registers of all actors in an [`AllLocalStates`].
 #[derive(Debug)]
 struct Looked<'t>(Vec<&'t [Value]>);
 
@@ -169,7 +171,7 @@ impl Everyone for Looked<'_> {
 }
 
 impl<'a> Transitions<'a> {
-    /// Nothing numbered yet.
+    /// Creates an empty table.
     pub fn new(question: &Question<'a>) -> Transitions<'a> {
         let rules = question.rules;
         let roles: Vec<usize> = rules
@@ -183,7 +185,7 @@ impl<'a> Transitions<'a> {
 
         Transitions {
             rules,
-            // What arrives at once does so in the order of the actors, which depends on names.
+            // Instant deliveries happen in the order of the actors, which breaks symmetry.
             blocks: if question.reduced && !question.drive.is_network() {
                 Blocks::of(rules.program, rules.cluster, &question.start)
             } else {
@@ -211,9 +213,11 @@ impl<'a> Transitions<'a> {
             places: Vec::new(),
             copies: Vec::new(),
             nearer: Vec::new(),
+            // Each pair of actors has a second channel, for crash notifications.
             messages_on: vec![Vec::new(); 2 * actors * actors],
             messages_of: vec![Vec::new(); actors],
             arriving: vec![0; actors],
+            // Placeholders for `UNKNOWN`, `NO_EFFECT` and `DEFERRED`.
             transitions: vec![Transition::default(); 3],
             known: vec![Vec::new(); actors],
             looks: roles
@@ -231,12 +235,12 @@ impl<'a> Transitions<'a> {
         self.rules.program
     }
 
-    /// How many actors there are.
+    /// The number of actors.
     pub fn actors(&self) -> usize {
         self.roles.len()
     }
 
-    /// The actors whose registers are read, and their roles.
+    /// Returns the actors whose registers are in a read set, with their roles.
     pub fn actors_read(&self, reads: &Reads) -> Vec<(usize, usize)> {
         (0..self.actors())
             .map(|actor| (actor, self.role(actor)))
@@ -244,7 +248,7 @@ impl<'a> Transitions<'a> {
             .collect()
     }
 
-    /// Whether the numbers are about to run out.
+    /// Whether some role is about to run out of numbers for local states.
     pub fn is_nearly_full(&self) -> bool {
         self.locals
             .iter()
@@ -256,7 +260,7 @@ impl<'a> Transitions<'a> {
         self.bytes
     }
 
-    /// How many messages have a number.
+    /// The number of interned messages.
     pub fn messages(&self) -> usize {
         self.messages.len()
     }
@@ -266,7 +270,7 @@ impl<'a> Transitions<'a> {
         &self.messages[number as usize]
     }
 
-    /// Whether a claim asks if messages of this name are under way.
+    /// Whether a claim asks if messages with this name are in flight.
     pub fn is_asked(&self, name: MessageId) -> bool {
         self.asked >> name.0 & 1 == 1
     }
@@ -283,13 +287,13 @@ impl<'a> Transitions<'a> {
         usize::from(self.receivers[message as usize])
     }
 
-    /// Sixty-four of the messages to or from an actor, as bits.
+    /// Returns one word of the bit set of the messages to or from an actor.
     #[inline]
     pub fn messages_of(&self, actor: usize, word: usize) -> u64 {
         self.messages_of[actor].get(word).copied().unwrap_or(0)
     }
 
-    /// The channel of a message.
+    /// Returns the channel index of an interned message.
     pub fn channel(&self, message: u32) -> usize {
         let InFlight {
             from, to, message, ..
@@ -297,19 +301,21 @@ impl<'a> Transitions<'a> {
         self.channel_of(*from, *to, message)
     }
 
-    /// The channel on which a message travels.
+    /// Returns the index of the channel on which a message travels. Crash notifications have
+    /// channels of their own, after all others.
     pub fn channel_of(&self, from: ActorId, to: ActorId, message: &Message) -> usize {
         let (from, to, tells_of_crash) = message.channel(self.rules.program, from, to);
         let kind = usize::from(tells_of_crash) * self.actors();
         (kind + usize::from(from.0)) * self.actors() + usize::from(to.0)
     }
 
-    /// Sixty-four of the messages on a channel, as bits.
+    /// Returns one word of the bit set of the messages on a channel.
     pub fn messages_on(&self, channel: usize, word: usize) -> u64 {
         self.messages_on[channel].get(word).copied().unwrap_or(0)
     }
 
-    /// The number that a message gets when the one before it on its channel is gone.
+    /// Returns the number that a message gets when the one ahead of it is gone; for the first, its
+    /// own.
     pub fn nearer(&self, message: u32) -> u32 {
         self.nearer[message as usize]
     }
@@ -343,29 +349,30 @@ impl<'a> Transitions<'a> {
         &self.words[role][usize::from(local)]
     }
 
-    /// A hash of a local state that stays the same when interchangeable actors are permuted.
+    /// Returns a hash of a local state that does not change when interchangeable actors are
+    /// permuted.
     #[inline]
     pub fn local_shape(&self, role: usize, local: u16) -> u64 {
         self.shapes[role][usize::from(local)]
     }
 
-    /// The same for a message.
+    /// Returns a hash of a message that does not change when interchangeable actors are permuted.
     #[inline]
     pub fn message_shape(&self, message: u32) -> u64 {
         self.message_shapes[message as usize]
     }
 
-    /// A transition.
+    /// The transition with this id.
     #[inline]
     pub fn transition(&self, id: TransitionId) -> &Transition {
         &self.transitions[id as usize]
     }
 
-    /// The number of a local state of a role.
+    /// Interns a local state of a role, and returns its number.
     ///
     /// # Errors
     ///
-    /// If the role has more local states than numbers.
+    /// Fails if the role has more than [`LOCALS_MAX`] local states.
     pub fn local(&mut self, role: usize, local: &LocalState) -> Computed<u16> {
         let locals = &self.locals[role];
         let hash = FxBuildHasher.hash_one(local);
@@ -397,7 +404,7 @@ impl<'a> Transitions<'a> {
         Ok(number)
     }
 
-    /// The number of a message.
+    /// Interns a message and all its earlier copies, and returns its number.
     pub fn message_number(&mut self, message: InFlight) -> u32 {
         if let Some(number) = self.message_numbers.get(&message) {
             return *number;
@@ -417,7 +424,7 @@ impl<'a> Transitions<'a> {
         self.arriving[to] += 1;
         self.copies.push(UNKNOWN);
 
-        // Every request for one more copy finds this one, however it was created.
+        // Link the copies here, so that the link exists no matter who interned this one.
         if let Some(like) = before {
             self.copies[like as usize] = number;
         }
@@ -437,7 +444,7 @@ impl<'a> Transitions<'a> {
         number
     }
 
-    /// The effect of a message on its receiver in a local state.
+    /// Looks up the effect of a message on its receiver in a local state.
     #[inline]
     pub fn receive(&self, local: u16, message: u32) -> Result<TransitionId, Miss> {
         self.known[self.receiver(message)]
@@ -448,8 +455,8 @@ impl<'a> Transitions<'a> {
             .ok_or(Miss::Receive(local, message))
     }
 
-    /// What an actor in a local state can do by itself; in an automatic run, only actions that wait
-    /// for a click or for time.
+    /// Looks up the actions of an actor in a local state. With an automatic drive, these are only
+    /// the actions that wait for a click or for time.
     #[inline]
     pub fn actions(&self, actor: usize, local: u16) -> Result<&[TransitionId], Miss> {
         let known = self.known[actor].get(usize::from(local));
@@ -458,13 +465,14 @@ impl<'a> Transitions<'a> {
             .ok_or(Miss::Actions(actor, local))
     }
 
-    /// Whether an actor has actions that look at others.
+    /// Whether an actor has actions that read the registers of others.
     #[inline]
     pub fn looks(&self, actor: usize) -> bool {
         self.looks[actor]
     }
 
-    /// What an actor can do that looks at others, in a row whose local states `local` gives.
+    /// Looks up an actor's actions that read other actors. `local_of` returns each actor's local
+    /// state.
     pub fn looking(
         &self,
         actor: usize,
@@ -480,8 +488,7 @@ impl<'a> Transitions<'a> {
             .ok_or(Miss::Look(actor, view))
     }
 
-    /// How many actions of an actor in a local state are by hand, how many others do not wait, and
-    /// how many wait for time.
+    /// Looks up how many actions of an actor in a local state are manual, immediate and timed.
     #[inline]
     pub fn ready(&self, actor: usize, local: u16) -> Result<[u32; 3], Miss> {
         let known = self.known[actor]
@@ -490,7 +497,7 @@ impl<'a> Transitions<'a> {
         known.map(|it| it.ready).ok_or(Miss::Actions(actor, local))
     }
 
-    /// The effect of a crash, together with the restart after it if both are one transition.
+    /// Looks up the effect of a crash, including the restart if both are one transition.
     #[inline]
     pub fn crash(&self, actor: usize, local: u16) -> Result<TransitionId, Miss> {
         let known = self.known[actor].get(usize::from(local)).map(|it| it.crash);
@@ -499,7 +506,7 @@ impl<'a> Transitions<'a> {
             .ok_or(Miss::Crash(actor, local))
     }
 
-    /// The effect of restarting a crashed actor.
+    /// Looks up the effect of restarting a crashed actor.
     #[inline]
     pub fn restart(&self, actor: usize, local: u16) -> Result<TransitionId, Miss> {
         let known = self.known[actor]
@@ -510,7 +517,7 @@ impl<'a> Transitions<'a> {
             .ok_or(Miss::Restart(actor, local))
     }
 
-    /// One more copy of this message.
+    /// Looks up the number of the next copy of a message.
     #[inline]
     pub fn copy(&self, message: u32) -> Result<u32, Miss> {
         let copy = self.copies[message as usize];
@@ -521,17 +528,17 @@ impl<'a> Transitions<'a> {
         }
     }
 
-    /// One more copy of this message, if it has a number.
+    /// Returns the number of the next copy of a message, if that has been interned.
     #[inline]
     pub fn known_copy(&self, message: u32) -> Option<u32> {
         Some(self.copies[message as usize]).filter(|copy| *copy != UNKNOWN)
     }
 
-    /// Works out what was missing.
+    /// Computes a missing transition or copy of a message.
     ///
     /// # Errors
     ///
-    /// If a rule causes a runtime error, or the numbers run out.
+    /// Fails if a rule causes a runtime error, or a role has too many local states.
     pub fn fill(&mut self, miss: Miss) -> Computed<()> {
         match miss {
             Miss::Receive(local, message) => self.find_receipt(local, message)?,
@@ -581,7 +588,7 @@ impl<'a> Transitions<'a> {
         Ok(())
     }
 
-    /// What happens when a message arrives.
+    /// Computes and caches the effect of a message on its receiver in a local state.
     fn find_receipt(&mut self, local: u16, message: u32) -> Computed<()> {
         let InFlight {
             from,
@@ -623,7 +630,7 @@ impl<'a> Transitions<'a> {
         Ok(())
     }
 
-    /// The effect of the arrival of a queued message, before it is handled.
+    /// Computes the transition that adds a queued message to its receiver's inbox.
     fn find_arrival(&mut self, to: ActorId, local: u16, message: u32) -> Computed<TransitionId> {
         let role = self.roles[usize::from(to.0)];
         let mut state = self.locals[role][usize::from(local)].clone();
@@ -660,6 +667,7 @@ impl<'a> Transitions<'a> {
         }
 
         for choice in self.acting(id, &state.registers).enabled()? {
+            // With an automatic drive, immediate actions are part of the preceding transition.
             if self.drive.is_automatic() && self.is_immediate(actor, choice.rule) {
                 continue;
             }
@@ -671,7 +679,7 @@ impl<'a> Transitions<'a> {
         Ok(actions)
     }
 
-    /// Finds the actions of an actor that look at others.
+    /// Computes and caches an actor's actions that read other actors.
     fn look(&mut self, actor: usize, view: View) -> Computed<()> {
         if self.roles.len() > LOOKED_AT_MAX {
             return Err(RuntimeError {
@@ -776,6 +784,8 @@ impl<'a> Transitions<'a> {
         let has_rule = effect.is_some();
         let mut all = self.follow(id, up, effect)?;
 
+        // The state right after the restart has to be checked too. With a restart rule,
+        // `append_effect` records the intermediate states.
         if !has_rule && all.local != up {
             all.between.insert(0, (up, 0));
         }
@@ -783,6 +793,7 @@ impl<'a> Transitions<'a> {
         Ok(self.push(role, local, all))
     }
 
+    /// Interns the transition that an effect causes, or returns `NO_EFFECT`.
     fn transition_of(
         &mut self,
         actor: ActorId,
@@ -798,8 +809,8 @@ impl<'a> Transitions<'a> {
         }
     }
 
-    /// The result of an effect; in an automatic run, with everything that the actor then does
-    /// immediately.
+    /// Builds the transition for an effect. With an automatic drive, it includes everything that
+    /// the actor then does immediately.
     fn follow(
         &mut self,
         actor: ActorId,
@@ -842,8 +853,8 @@ impl<'a> Transitions<'a> {
         Ok(all)
     }
 
-    /// Adds the effect of a rule to what its actor did before, at the same moment. `handled` is the
-    /// position of the waiting message that it handles.
+    /// Appends the effect of one rule to a transition. `handled` is the inbox index of the message
+    /// that the rule handles.
     fn run(
         &mut self,
         actor: ActorId,
@@ -876,9 +887,9 @@ impl<'a> Transitions<'a> {
         Ok(())
     }
 
-    /// The next thing that an actor does by itself without waiting. Where channels keep order, it
-    /// handles waiting messages immediately, and the position of the message is returned;
-    /// elsewhere, waiting messages count as in flight.
+    /// Returns the effect of the next thing that an actor does without waiting. Where channels keep
+    /// order, it handles queued messages immediately, and the inbox index is returned too;
+    /// elsewhere, queued messages count as in flight.
     fn next_at_once(
         &self,
         actor: ActorId,
@@ -910,8 +921,8 @@ impl<'a> Transitions<'a> {
         is_immediate(&self.rules.program.roles[self.roles[actor]].rules[rule].trigger)
     }
 
-    /// The first claim about a single register that is broken on the way from a local state through
-    /// others.
+    /// Returns the first step invariant about a single register that is violated along a path of
+    /// local states.
     fn broken(&self, role: usize, before: u16, path: &[u16]) -> Option<ClaimId> {
         let of = RoleId(role as u8);
         let mut before = self.registers(role, before);
@@ -933,7 +944,8 @@ impl<'a> Transitions<'a> {
         !World::is_outside(self.rules, actor_id(actor))
     }
 
-    /// Works out what a transition from a local state changes for the claims, and numbers it.
+    /// Computes how a transition from a local state affects the claims, stores it, and returns its
+    /// id.
     fn push(&mut self, role: usize, before: u16, mut transition: Transition) -> TransitionId {
         let path: Vec<u16> = transition
             .between
@@ -995,7 +1007,7 @@ impl<'a> Transitions<'a> {
     }
 }
 
-/// The position of the message that has waited longest among those that an actor can handle.
+/// Returns the inbox index of the oldest message that an actor can handle.
 fn first_waiting(acting: &Acting<'_>, state: &LocalState) -> Computed<Option<usize>> {
     for (at, (from, message)) in state.waits.iter().enumerate() {
         if acting.takes(message, *from)? {
@@ -1005,14 +1017,14 @@ fn first_waiting(acting: &Acting<'_>, state: &LocalState) -> Computed<Option<usi
     Ok(None)
 }
 
-/// Adds a message to a set of bits.
+/// Adds a message to a bit set, which grows as needed.
 fn note(bits: &mut Vec<u64>, message: u32) {
     let word = message as usize / 64;
     bits.resize(bits.len().max(word + 1), 0);
     bits[word] |= 1 << (message % 64);
 }
 
-/// An actor by its position in the cast.
+/// Converts an index in the cast to an actor id.
 pub fn actor_id(actor: usize) -> ActorId {
     ActorId(u8::try_from(actor).expect("a cast has fewer actors"))
 }

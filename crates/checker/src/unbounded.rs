@@ -1,14 +1,14 @@
-//! Finds out that a search would never end: some steps of a run can be repeated for ever, and each
-//! time a register counts on or more messages are under way.
+//! Detects infinite state spaces: finds steps of a run that can be pumped, that is, repeated
+//! forever, while a register keeps counting or messages pile up.
 //!
-//! A run to one of the farthest states that a search has seen is looked through for two moments at
-//! which everybody holds the same, apart from numbers and the length of lists. Then the steps
-//! between them are repeated, again and again, until every number that the protocol mentions lies
-//! far behind. If that works, and each round ends in a state that was not there before, no guard
-//! will stop it: nothing in a protocol could tell the next round from this one.
+//! A run to one of the deepest visited states is scanned for two points at which all actors have
+//! the same state, apart from numbers and the contents of lists. The steps between them are then
+//! repeated until the counters have passed every number that the protocol mentions. If that works,
+//! and each round ends in a new state, no guard will stop it: nothing in a protocol could tell the
+//! next round from this one.
 //!
-//! So a protocol that only counts far is never taken for one that counts for ever. One that does
-//! may be missed: then a search goes on until it reaches its own limit.
+//! So a protocol that only counts far is never mistaken for one that counts forever. One that does
+//! may be missed: then a search continues until it reaches its own limit.
 
 use crate::counterexample::{has_room, moves_to};
 use crate::explored::Explored;
@@ -25,20 +25,20 @@ use simulation::world::{Envelope, Happened, Rules, World};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// How many of the farthest states are looked at.
+/// How many of the deepest states are sampled.
 const LOOKED_AT: usize = 12;
-/// How often steps are repeated at least.
+/// The minimum number of times that a segment is repeated.
 const ROUNDS: usize = 60;
-/// How many sequences of steps are tried for one run.
+/// How many segments of one run are tried.
 const TRIED_MAX: usize = 200;
-/// How many steps are played in all, before the search goes on. A step in a large world counts for
-/// several.
+/// The budget of steps for one check, after which the search continues. A step in a large world
+/// counts as several.
 const STEPS_MAX: usize = 150_000;
-/// The messages under way, and the bytes that actors hold, for which a step counts once more.
+/// A step costs one more for every so many messages in flight, and so many bytes in registers.
 const MESSAGES: usize = 32;
 const BYTES: usize = 1 << 10;
 
-/// What an actor holds, without numbers and the values in lists.
+/// The state of an actor without its numbers and the contents of its lists.
 #[derive(PartialEq)]
 struct Shape {
     alive: bool,
@@ -47,7 +47,7 @@ struct Shape {
     open: Vec<RegisterId>,
 }
 
-/// Something that grows without end, if one of the farthest runs shows it.
+/// Returns the cause of an infinite state space, if a run to one of the deepest states shows one.
 pub fn grows(search: &Explored<'_>) -> Option<Unbounded> {
     let question = search.model.question;
     let farthest = search.level(search.n_levels() - 1);
@@ -68,7 +68,7 @@ struct Run<'a> {
 }
 
 impl<'a> Run<'a> {
-    /// Plays a run. `left` is the number of steps that may still be played.
+    /// Replays a run, and deducts its steps from `budget`.
     fn new(question: &'a Question<'a>, moves: Vec<Move>, left: &mut usize) -> Option<Run<'a>> {
         let mut world = question.start.clone();
         let mut worlds = vec![world.clone()];
@@ -85,8 +85,8 @@ impl<'a> Run<'a> {
         })
     }
 
-    /// What grows if some of its steps are repeated, the shortest sequence first. `left` is the
-    /// number of steps that may still be tried.
+    /// Tries to pump segments of the run, shortest first, and returns what grows. The steps are
+    /// deducted from `budget`.
     fn grows(&self, model: &mut Model<'_>, left: &mut usize) -> Option<Unbounded> {
         let shapes: Vec<Vec<Shape>> = self.worlds.iter().map(shape).collect();
         let parts = (1..shapes.len()).flat_map(|length| {
@@ -99,8 +99,8 @@ impl<'a> Run<'a> {
             .find_map(|part| self.repeats(part, model, left))
     }
 
-    /// What grows if this part of the run is repeated. `None` if that is not possible for ever, or
-    /// nothing grows.
+    /// Repeats a segment of the run, and returns what grows. `None` if it cannot be repeated
+    /// forever, or nothing grows.
     fn repeats(
         &self,
         part: Range<usize>,
@@ -116,7 +116,7 @@ impl<'a> Run<'a> {
             .map(|(one, world)| Repeated::of(one, rules, world))
             .collect();
 
-        // Where runs have only so many clicks, none can be repeated for ever.
+        // If clicks are bounded, none can be repeated forever.
         if self.question.within.clicks.is_some() && moves.iter().any(|it| it.is_click(rules)) {
             return None;
         }
@@ -136,10 +136,11 @@ impl<'a> Run<'a> {
                 return None;
             }
 
-            // In each round, the search would find a state that it has not seen before.
+            // Each round has to end in a state that the search would regard as new.
             if round < ROUNDS {
                 let world = with_one_each(self.question, &world);
                 let (mut row, _) = model.representative(&world).ok()?;
+                // Rows get wider as messages are interned, so compare them without trailing zeros.
                 let zeros = row.iter().rev().take_while(|word| **word == 0).count();
                 row.truncate(row.len() - zeros);
                 seen.insert(row).then_some(())?;
@@ -148,14 +149,15 @@ impl<'a> Run<'a> {
         self.explained(&moves, world)
     }
 
-    /// Plays a move. Returns `false` if it is impossible, or a channel would be too full.
+    /// Applies a move. Returns `false` if it is impossible or overfills a channel.
     fn goes(&self, world: &mut World, one: &Move) -> bool {
         let before = self.question.within.per_channel.map(|_| world.clone());
         steps(self.question.rules, world, one, self.question.drive).is_ok()
             && before.is_none_or(|before| has_room(self.question, &before, world))
     }
 
-    /// What grows, if steps could be repeated until a list was full that was shorter at `first`.
+    /// Called when pumping gets stuck. If a list has grown to three quarters of its maximum length
+    /// since `first`, blames that limit and returns the register that grows.
     fn fills_list(&self, moves: &[Repeated<'_>], first: &World, full: &World) -> Option<Unbounded> {
         let mut lengths = lengths(first).zip(lengths(full));
         if !lengths.any(|(before, after)| before < after && after * 4 >= LIST_MAX * 3) {
@@ -166,7 +168,7 @@ impl<'a> Run<'a> {
             .filter(|it| matches!(it.what, Grows::Register(..)))
     }
 
-    /// Says what grows, from one more round.
+    /// Plays one more round to find out which register or message grows, and which rule causes it.
     fn explained(&self, moves: &[Repeated<'_>], mut world: World) -> Option<Unbounded> {
         let Question { rules, drive, .. } = *self.question;
         let first = world.clone();
@@ -211,7 +213,7 @@ impl<'a> Run<'a> {
             }
         }
 
-        // A register that counts on is a better explanation than one that only copies it.
+        // A counter is a better explanation than a register that only copies it.
         changes.retain(|it| it.value_in(&first) != it.value_in(&world));
         let counts = |it: &&Change| counts_on(rules.program, it.by, it.register);
         if let Some(change) = changes.iter().find(counts).or(changes.first()) {
@@ -222,6 +224,7 @@ impl<'a> Run<'a> {
             });
         }
 
+        // No register grows, so blame the message of which the most are in flight.
         let flying = |name| {
             world
                 .flying
@@ -253,14 +256,15 @@ impl Change {
     }
 }
 
-/// The number of steps that a step in this world counts for, because all that it holds is copied.
+/// Returns the cost of a step in this world. It grows with the world's size, because each step
+/// copies the world.
 fn cost(world: &World) -> usize {
     let held = world.actors.iter().flat_map(|actor| &actor.registers);
     let bytes: usize = held.map(Value::bytes).sum();
     1 + world.flying.len() / MESSAGES + bytes / BYTES
 }
 
-/// The length of each register that is a list; 0 for the others.
+/// Iterates over the length of each register that is a list, and 0 for each other register.
 fn lengths(world: &World) -> impl Iterator<Item = usize> {
     let held = world.actors.iter().flat_map(|actor| &actor.registers);
     held.map(|value| match value {
@@ -269,7 +273,7 @@ fn lengths(world: &World) -> impl Iterator<Item = usize> {
     })
 }
 
-/// Whether a rule computes what a register holds from what it held before.
+/// Whether a rule computes the new value of a register from its old one.
 fn counts_on(program: &Program, (role, rule): (usize, usize), register: usize) -> bool {
     let mut counts = false;
     visit::statements(&program.roles[role].rules[rule].body, &mut |statement| {
@@ -282,8 +286,8 @@ fn counts_on(program: &Program, (role, rule): (usize, usize), register: usize) -
     counts
 }
 
-/// How often steps are repeated: until each register that counts on has passed every number that
-/// the protocol mentions, and that it can reach before a search runs out of numbers.
+/// Returns how often to repeat a segment: until each counter has passed every number in the
+/// protocol that it can reach before a search runs out of local states.
 fn rounds(question: &Question<'_>, before: &World, after: &World) -> usize {
     let mut apart = BTreeSet::new();
     for (before, after) in before.actors.iter().zip(&after.actors) {
@@ -314,7 +318,7 @@ fn rounds(question: &Question<'_>, before: &World, after: &World) -> usize {
     2 * rounds.filter(|it| *it < LOCALS_MAX).max().unwrap_or(0) + ROUNDS
 }
 
-/// Adds the differences between the numbers in two values of the same shape.
+/// Collects the differences between corresponding numbers in two values of the same shape.
 fn differences(before: &Value, after: &Value, apart: &mut BTreeSet<u32>) {
     match (before, after) {
         (Value::Number(before), Value::Number(after)) if before != after => {
@@ -330,7 +334,7 @@ fn differences(before: &Value, after: &Value, apart: &mut BTreeSet<u32>) {
     }
 }
 
-/// What everybody holds, without numbers and the values in lists.
+/// Returns the state of each actor without its numbers and the contents of its lists.
 fn shape(world: &World) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for actor in &world.actors {
@@ -355,7 +359,7 @@ fn outline(value: &Value) -> Value {
     }
 }
 
-/// A move that is made again and again.
+/// A move that is repeated in each round, with whatever its message then carries.
 struct Repeated<'a> {
     one: &'a Move,
     /// The rule that the message runs at its receiver, if the move is about one.
@@ -382,8 +386,8 @@ impl<'a> Repeated<'a> {
             .is_some_and(|rule| all[usize::from(*rule)].is_by_hand())
     }
 
-    /// The same move in a later world: the newest message of the same name that runs the same rule,
-    /// or the same action.
+    /// Returns the corresponding move in a later world: the newest message with the same name that
+    /// runs the same rule, or the same action.
     fn again(&self, rules: Rules<'_>, world: &World) -> Option<Move> {
         let mut next = self.one.clone();
         let (Move::Receive {
@@ -415,7 +419,7 @@ impl<'a> Repeated<'a> {
     }
 }
 
-/// The rule that a message runs at its receiver.
+/// Returns the index of the rule that a message would run at its receiver.
 fn runs(
     rules: Rules<'_>,
     world: &World,
@@ -427,7 +431,7 @@ fn runs(
     Some(effect.rule)
 }
 
-/// A world as a search sees it: where messages may arrive again, identical ones count once.
+/// Returns a world as a search sees it: with duplicates allowed, identical messages count once.
 fn with_one_each(question: &Question<'_>, world: &World) -> World {
     let mut world = world.clone();
     if question.faults.duplicates {

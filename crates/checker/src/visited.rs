@@ -1,33 +1,33 @@
 //! The set of states that a search has visited, as rows of words.
 //!
 //! Most successors of a state have been visited before, so a search spends much of its time looking
-//! for rows in a table that no cache can hold. The table has only four bytes for each place, and
-//! [`Visited::fetch`] reads what the next rows need before they are looked for: the processor then
-//! waits for all of it at once.
+//! up rows in a table that fits in no CPU cache. Each slot of the table therefore has only four
+//! bytes, and [`StateSet::prefetch`] loads what the next lookups need in advance, so that their
+//! cache misses overlap.
 
 use crate::hash::SameHasher;
 use std::hash::Hasher;
 use std::hint::black_box;
 
-/// A place in the table without a row.
+/// Marks an empty slot of the table.
 const EMPTY: u32 = u32::MAX;
-/// The smallest size of the table.
+/// The initial size of the table.
 const SMALLEST: usize = 16;
 
-/// Rows of equal length, numbered in the order in which they were first seen.
+/// A set of rows of equal length, indexed in the order of insertion.
 #[derive(Debug)]
 pub struct Visited {
     width: usize,
     words: Vec<u64>,
     len: usize,
-    /// A hash table whose size is a power of two. The low bits of an entry, as many as a position
-    /// in the table needs, are the number of the row. The others are the same bits of its hash, so
+    /// A hash table with linear probing, whose size is a power of two. The low bits of an entry, as
+    /// many as a slot index needs, are the index of the row. The other bits come from its hash, so
     /// that few other rows have to be compared.
     table: Vec<u32>,
 }
 
 impl Visited {
-    /// No rows yet; each will have `width` words.
+    /// Creates an empty set for rows of `width` words.
     pub fn new(width: usize) -> Visited {
         Visited {
             width,
@@ -42,27 +42,29 @@ impl Visited {
         self.width
     }
 
-    /// How many rows there are.
+    /// The number of rows.
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// The row at `nth`.
+    /// Returns the row with this index.
     #[inline]
     pub fn row(&self, nth: usize) -> &[u64] {
         &self.words[nth * self.width..(nth + 1) * self.width]
     }
 
-    /// The number of a row, and whether it is new.
+    /// Inserts a row. Returns its index, and whether it is new.
     #[inline]
     pub fn insert(&mut self, row: &[u64]) -> (usize, bool) {
         self.insert_hashed(hash(row), row)
     }
 
-    /// The same for a row whose [`hash`] is known.
+    /// Like [`StateSet::insert`], for a row whose [`hash_row`] is already known.
     #[inline]
     pub fn insert_hashed(&mut self, hash: u64, row: &[u64]) -> (usize, bool) {
         debug_assert_eq!(row.len(), self.width);
+        // At most three quarters full: probes stay short, and no row index has all its bits set, so
+        // no entry can be mistaken for `EMPTY`.
         if self.len * 4 >= self.table.len() * 3 {
             self.enlarge();
         }
@@ -80,13 +82,13 @@ impl Visited {
         (nth, true)
     }
 
-    /// Whether a row with this [`hash`] is there.
+    /// Whether the set contains a row, given its [`hash_row`].
     #[inline]
     pub fn has(&self, hash: u64, row: &[u64]) -> bool {
         self.find(hash, row).is_ok()
     }
 
-    /// The number of a row or, if it is not there, its place in the table.
+    /// Returns the index of a row or, if it is absent, the empty slot where it belongs.
     #[inline]
     fn find(&self, hash: u64, row: &[u64]) -> Result<usize, u32> {
         let mask = self.mask();
@@ -106,8 +108,8 @@ impl Visited {
         }
     }
 
-    /// Reads the places where rows with these hashes are looked for, and the rows found there if
-    /// they are likely to be the same.
+    /// Loads the slots for these hashes into the CPU cache, and also their rows if those are likely
+    /// to match.
     #[inline]
     pub fn fetch(&self, hashes: impl Iterator<Item = u64>) {
         let mask = self.mask();
@@ -116,13 +118,16 @@ impl Visited {
         for hash in hashes {
             let entry = self.table[(hash as u32 & mask) as usize];
             let is_likely = (entry ^ hash as u32) & !mask == 0;
+            // Multiplying instead of branching avoids a misprediction: an unlikely entry loads word
+            // 0.
             let first = ((entry & mask) as usize * self.width * usize::from(is_likely)).min(last);
             read ^= self.words.get(first).copied().unwrap_or_default();
         }
+        // Keeps the compiler from removing the loads.
         black_box(read);
     }
 
-    /// The bits of an entry that are the number of a row.
+    /// Returns the mask for the bits of an entry that hold the index of a row.
     #[inline]
     fn mask(&self) -> u32 {
         (self.table.len() - 1) as u32
@@ -148,7 +153,7 @@ impl Visited {
         }
     }
 
-    /// Makes every row longer by adding zeros.
+    /// Pads every row with zeros to the new width. Rows keep their indices.
     pub fn widen(&mut self, width: usize) {
         let old = std::mem::replace(self, Visited::new(width));
         let mut row = vec![0; width];
@@ -171,14 +176,13 @@ impl Visited {
     }
 }
 
-/// Whether two rows of equal length are the same. They are so short that a call of `memcmp` would
-/// take longer.
+/// Compares two rows of equal length. They are so short that calling `memcmp` would take longer.
 #[inline]
 fn is_same(one: &[u64], other: &[u64]) -> bool {
     one.iter().zip(other).all(|(one, other)| one == other)
 }
 
-/// The hash of a row without the zeros at its end, so that a row keeps its hash when it gets wider.
+/// Hashes a row without its trailing zeros, so that it keeps its hash when it is widened.
 #[inline]
 pub fn hash(row: &[u64]) -> u64 {
     let mut hasher = SameHasher::default();
