@@ -38,6 +38,8 @@ pub mod deck;
 pub mod draw;
 pub mod page;
 pub mod scene;
+#[cfg(test)]
+mod script_types;
 pub mod site;
 pub mod studio;
 pub mod trace;

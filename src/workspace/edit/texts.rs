@@ -24,6 +24,7 @@ use std::ops::ControlFlow;
 
 /// Where a text is written.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "in", rename_all = "lowercase")]
 #[allow(missing_docs, reason = "the names of the fields say it")]
 pub enum Spot {
@@ -59,6 +60,7 @@ impl fmt::Display for Spot {
 
 /// A text that readers see, or may see.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Text {
     /// Where it is written.
     pub spot: Spot,
