@@ -1,44 +1,62 @@
-//! Search results, stored as text under the hash of what was searched.
+//! The search cache, which a deck stores in its file `.checks`.
 //!
-//! The first line names the format. Each other line holds a checksum, followed by the hash and the
-//! result as JSON. If a complete protocol breaks a claim, the result is not stored, so that it is
-//! reported every time.
+//! # Format
 //!
-//! The hash covers the question as serde writes it, with the whole program: see
-//! [`crate::protocol::program`] for the parts that serde skips.
+//! The first line is `format 2`. Each further line is one entry, `CHECKSUM ["KEY",RESULT]`:
 //!
-//! A line whose checksum does not match is damaged and is ignored. This is no protection against
-//! deliberate changes: anyone who can write this file can write the protocol, too. Stored runs are
-//! replayed before they are trusted; numbers of states, goals and outcomes are computed again only
-//! on request (`synod verify --again`).
+//! - `CHECKSUM` is the first 8 hex digits of the SHA-256 of the JSON after the space.
+//! - `KEY` identifies the search: the first 32 hex digits of the SHA-256 of `[VERSION,INPUT]` as
+//!   compact JSON.
+//! - `RESULT` is a [`SearchResult`] as JSON.
+//!
+//! Entries are sorted by key, so the same results give the same bytes. An empty cache is an empty
+//! text, without the first line.
+//!
+//! # Keys
+//!
+//! `INPUT` is everything that the result depends on, as serde serializes it, including the whole
+//! program; [`crate::protocol::program`] says which parts are skipped. So the names and the order
+//! of all serialized fields and variants are part of the format: changing one makes every deck
+//! repeat its searches. There are three kinds of input: a `search` line of a protocol, a scene, and
+//! a quiz answer.
+//!
+//! A violation in an unmodified protocol is not cached unless a scene asks for it, so every build
+//! reports it again.
+//!
+//! # Trust
+//!
+//! A line with a wrong checksum is damaged and is ignored. This is no protection against deliberate
+//! changes: anyone who can write this file can write the protocol, too. Cached runs are replayed
+//! before they are trusted; state counts, goals and outcomes are recomputed only on request
+//! (`synod verify --again`).
 
 use crate::checker::result::SearchResult;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
-/// The start of the first line. Files of format 1 have no such line, and are otherwise the same.
+/// The prefix of the header line. Format 1 has no header, and is otherwise the same as format 2.
 const FORMAT: &str = "format ";
-/// The format that we write.
+/// The header of the format that this version writes.
 const FORMAT_NOW: &str = "format 2";
-/// Increase this when searches change what they find.
+/// Part of every key. Increase it when the checker's results change, to invalidate all entries.
 const VERSION: u32 = 6;
 
-/// All stored results.
+/// The cached results of a deck's searches.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ResultCache {
-    /// The results, by hash.
+    /// The results, by [`cache_key`].
     pub facts: BTreeMap<String, SearchResult>,
 }
 
-/// The hash of what is searched.
+/// Returns the cache key for a search. `input` must contain everything that its result depends on.
 pub fn key(asked: &impl Serialize) -> String {
     hash(&json(&(VERSION, asked)))
 }
 
 impl ResultCache {
-    /// Reads stored results. Lines that cannot be read are ignored, and so is a file whose format
-    /// is later than ours.
+    /// Parses the contents of `.checks`. Skips damaged lines, and returns an empty cache for a
+    /// format newer than ours.
     pub fn read(text: &str) -> ResultCache {
         let first = text.lines().next().unwrap_or_default();
         let is_later = first.starts_with(FORMAT) && first != FORMAT_NOW;
@@ -46,17 +64,18 @@ impl ResultCache {
             return ResultCache::default();
         }
         ResultCache {
+            // The header has no valid checksum, so it is skipped like a damaged line.
             facts: text.lines().filter_map(stored).collect(),
         }
     }
 
-    /// Whether a text contains results, but this version can read none of them.
+    /// Returns whether `text` has entries, but this version can parse none of them.
     pub fn is_foreign(text: &str) -> bool {
         let has_results = text.lines().any(|line| line != FORMAT_NOW);
         has_results && ResultCache::read(text).facts.is_empty()
     }
 
-    /// The text to store.
+    /// Serializes the cache as the contents of `.checks`.
     pub fn write(&self) -> String {
         let mut text = String::new();
 
@@ -73,7 +92,7 @@ impl ResultCache {
     }
 }
 
-/// The hash and the result in a line. `None` if it is damaged.
+/// Parses a line into its key and result. Returns `None` if it is damaged.
 fn stored(line: &str) -> Option<(String, SearchResult)> {
     let (sum, json) = line.split_once(' ')?;
     if sum != checksum(json) {
@@ -86,6 +105,7 @@ fn json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("no map in it has keys that are no text")
 }
 
+/// Returns the first 128 bits of the SHA-256 of `text`, as 32 hex digits.
 fn hash(text: &str) -> String {
     let bytes = &Sha256::digest(text)[..16];
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()

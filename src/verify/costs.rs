@@ -1,7 +1,7 @@
-//! Reports claims that take too long to evaluate, and rules that do too much in one step.
+//! Reports claims and rules that are too expensive to evaluate.
 //!
-//! A claim about six of nine actors looks at half a million combinations each time it is evaluated;
-//! a search evaluates it in thousands of states, and a page many times per second.
+//! A claim about six of nine actors inspects half a million combinations per evaluation. A search
+//! evaluates it in thousands of states, and a page many times per second.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Place};
 use crate::protocol::claim::ClaimKind;
@@ -10,13 +10,13 @@ use crate::protocol::program::{Claim, Program};
 use crate::scene::play::Play;
 use crate::simulation::claims;
 
-/// The maximum number of values that a search looks at to evaluate a claim once.
+/// The maximum number of values that one evaluation of a claim may inspect in a search.
 const SEARCHED_MAX: u64 = 20_000_000;
-/// The same limit for claims that a page evaluates.
+/// The same limit for what a page evaluates: rules, and the claims that it displays.
 const SHOWN_MAX: u64 = 500_000;
 
-/// Whether claims or rules take too long to evaluate with this cast; each one is reported in
-/// `diagnostics`. `asked` is the place of the search or scene.
+/// Reports the claims and rules that are too expensive with this cast, and returns whether there
+/// are any. `cast_span` points to the search or scene that sets the cast.
 pub fn are_too_large(
     program: &Program,
     cluster: &Cluster,
@@ -29,7 +29,8 @@ pub fn are_too_large(
     are_claims || are_rules
 }
 
-/// Whether a rule does too much in one step: three nested loops take a while.
+/// Reports the rules that do too much in one step, for example in three nested loops, and returns
+/// whether there are any.
 fn rules_are_too_large(
     program: &Program,
     cluster: &Cluster,
@@ -54,7 +55,8 @@ fn rules_are_too_large(
     diagnostics.len() > before
 }
 
-/// Whether the claims that the page of a scene evaluates while it plays take too long.
+/// Reports the claims that are too expensive for a page to evaluate while the scene plays, and
+/// returns whether there are any.
 pub fn of_judges_are_too_large(play: &Play, diagnostics: &mut Diagnostics) -> bool {
     let judges = play.judges().map(|(claim, ..)| claim);
     let asked = play
@@ -66,7 +68,7 @@ pub fn of_judges_are_too_large(play: &Play, diagnostics: &mut Diagnostics) -> bo
     report(claims, &play.cluster, SHOWN_MAX, &play.place, diagnostics)
 }
 
-/// Whether some of these claims look at more than `max` values; each one is reported.
+/// Reports the claims that inspect more than `cost_max` values, and returns whether there are any.
 fn report<'c>(
     claims: impl Iterator<Item = &'c Claim>,
     cluster: &Cluster,

@@ -1,4 +1,4 @@
-//! Turns the run that breaks an invariant into a scene that tells it as a story.
+//! Turns a counterexample to an invariant into a scene that narrates it as a story.
 
 use crate::checker::finding::{Counterexample, Violation};
 use crate::checker::question::Question;
@@ -11,7 +11,8 @@ use crate::story::record::{Part, record};
 use crate::verify::violations::sentences;
 use crate::words::capitalized;
 
-/// The lines of such a scene, with a sentence for each move. `None` if a story cannot tell the run.
+/// Returns the TOML of a scene that replays `counterexample`, with one sentence per move. Returns
+/// `None` if the run is empty, violates no invariant, or cannot be expressed as a story.
 pub fn scene(question: &Question<'_>, protocol: &str, broken: &Counterexample) -> Option<String> {
     let rules = question.rules;
     let Violation::Claim(claim) = broken.violation else {
@@ -22,6 +23,7 @@ pub fn scene(question: &Question<'_>, protocol: &str, broken: &Counterexample) -
         return None;
     }
 
+    // Each move becomes one beat. A counterexample has an order but no times, so all times are 0.
     let mut world = question.start.clone();
     let mut parts = Vec::new();
     for one in &broken.moves {
@@ -75,7 +77,7 @@ pub fn scene(question: &Question<'_>, protocol: &str, broken: &Counterexample) -
     Some(scene + &lines::new(&story) + "\n")
 }
 
-/// Names with their numbers: `{ client = 1, server = 3 }`.
+/// Formats an inline TOML table: `{ client = 1, server = 3 }`.
 fn table<N: ToString>(all: impl Iterator<Item = (impl AsRef<str>, N)>) -> String {
     let all = all.map(|(name, number)| format!("{} = {}", name.as_ref(), number.to_string()));
     format!("{{ {} }}", all.collect::<Vec<String>>().join(", "))

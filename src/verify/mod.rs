@@ -1,11 +1,12 @@
-//! Turns protocols and scenes into verdicts: what the model checker has found about them.
+//! Turns protocols and scenes into verdicts by running the model checker on them.
 //!
-//! A broken claim is a mistake, reported once, with the run that breaks it; so is a goal that no
-//! run reaches. Other results are stored by content, so that they cost nothing the next time.
+//! A violated claim is an error, reported once, with its counterexample; so is a goal that no run
+//! reaches. All other results are cached by content, so the next build gets them for free.
 //!
-//! Whatever is likely to find something soon comes first: stored results; then every search for
-//! about a second; then some random walks in each cast; then scenes; and then the rest. A protocol
-//! that breaks a claim is not searched any further, because its author has something to fix.
+//! Work is ordered so that errors surface early: cached results; then each exhaustive search for
+//! about a second; then some random walks in each cast; then scenes; and then the remaining
+//! searches in full. A protocol that violates a claim is not searched any further, because its
+//! author has something to fix first.
 
 use crate::diagnostic::Diagnostics;
 use crate::protocol::ablation;
@@ -30,32 +31,32 @@ pub mod session;
 pub mod unsearched;
 mod violations;
 
-/// How many states a search may visit before others have had their turn.
+/// The state limit for the first, short pass of each exhaustive search.
 const SMALL: usize = 60_000;
 
-/// When to run the searches that have no stored result.
+/// Whether a build runs the searches that have no cached result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Searches {
-    /// At once: nothing is published without a verdict.
+    /// Run them, so that nothing is published without a verdict.
     #[default]
     Now,
-    /// Not in this call; they count as unsearched.
+    /// Use cached results only. The other searches count as postponed.
     Later,
 }
 
-/// What all searches of a deck have found.
+/// The results of all searches of a deck.
 #[derive(Debug, Default)]
 pub struct Verified {
     /// The result of each search.
     pub verdicts: Vec<Verdict>,
-    /// What each scene is to take, in their order.
+    /// The results for each scene, in the order of the scenes.
     pub findings: Vec<SceneFindings>,
-    /// How many searches are left for later.
+    /// The number of postponed searches.
     pub unsearched: usize,
 }
 
-/// Searches all protocols and scenes. Violations go to `diagnostics`, and other results to `kept`,
-/// which afterwards holds nothing else.
+/// Searches all protocols and scenes. Violations go to `diagnostics`, and other results to `cache`,
+/// from which entries that this deck no longer needs are removed.
 pub fn verify(
     protocols: &Protocols,
     scenes: &[Scene],
@@ -64,6 +65,7 @@ pub fn verify(
     news: &mut OnNews<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Verified {
+    // Entries are copied back as they are used, which evicts the stale ones.
     let known = std::mem::take(kept);
     let mut work = Session {
         known,
@@ -109,7 +111,7 @@ pub fn verify(
     }
 }
 
-/// What searches find out about a scene, about its variants, and about the answers for its readers.
+/// Searches a scene, its variants, and the claims on which its quiz answers depend.
 fn of_scene(work: &mut Session<'_, '_>, scene: &Scene) -> SceneFindings {
     let Some(play) = &scene.play else {
         return SceneFindings::default();

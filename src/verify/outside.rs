@@ -1,4 +1,4 @@
-//! Finds roles that can crash although they probably stand outside the service, as clients do.
+//! Warns about roles that can crash although they are probably outside the service, like clients.
 
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::protocol::program::{Program, Role};
@@ -6,8 +6,8 @@ use crate::scene::Scene;
 use crate::scene::play::Protocols;
 use crate::simulation::fault::Fault;
 
-/// Warns about protocols in which actors that act by hand can crash or be isolated, although no
-/// role is declared `outside` the service: their author may think that clients are safe.
+/// Warns about protocols in which actors with `by hand` actions can crash or be isolated while no
+/// role is declared `outside`: the author may assume that clients never fail.
 pub fn warn(protocols: &Protocols, scenes: &[Scene], diagnostics: &mut Diagnostics) {
     for (name, program) in protocols {
         let Some(program) = program else { continue };
@@ -36,7 +36,8 @@ pub fn warn(protocols: &Protocols, scenes: &[Scene], diagnostics: &mut Diagnosti
     }
 }
 
-/// The role that acts by hand, if no role is declared `outside` and some role does not act by hand.
+/// Returns the first role with `by hand` actions, which is probably a client. Returns `None` if
+/// some role is declared `outside`, or if all roles have such actions, so that none stands out.
 fn undeclared(program: &Program) -> Option<&Role> {
     let mut roles = program.roles.iter();
     let is_clear = program.roles.iter().any(|role| role.outside)
@@ -47,13 +48,14 @@ fn undeclared(program: &Program) -> Option<&Role> {
     roles.find(|role| role.acts_by_hand())
 }
 
-/// Explains how to declare that a role stands outside.
+/// Returns the hint on how to declare a role `outside`.
 fn remedy(role: &Role) -> String {
     let name = &role.name;
     format!("write `role {name} outside` if they are not part of it")
 }
 
-/// A line that explains why such a role crashes, if no role is declared `outside`; otherwise empty.
+/// Returns a help line that explains why clients crash, if there is an undeclared client role for
+/// which `crashes` holds; otherwise an empty string.
 pub fn why(program: &Program, mut crashes: impl FnMut(&Role) -> bool) -> String {
     let Some(role) = undeclared(program).filter(|role| crashes(role)) else {
         return String::new();

@@ -1,4 +1,4 @@
-//! Runs the searches that protocols ask for.
+//! Runs the searches that the `search` lines of protocols declare.
 
 use crate::checker::finding::{Counterexample, Finding};
 use crate::checker::question::{Bounds, Faults, Method, Question, Within};
@@ -16,17 +16,17 @@ use crate::verify::session::{BYTES_MAX, STATES_MAX, Session, at_most, bounds};
 use crate::verify::{costs, kept, violations};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The maximum size in bytes of a search whose line says how many states it may visit: such a
-/// search is meant to be large.
+/// The memory limit in bytes for a search with an explicit `states` limit, which is meant to be
+/// large.
 const BYTES_MAX_ASKED: usize = 6 << 30;
-/// The maximum number of states in a search that would never end.
+/// The state limit once the state space is known to be infinite.
 const ENDLESS: usize = 300_000;
-/// How many random walks each cast gets before its full search continues.
+/// The number of random walks in each cast before its full search.
 const PROBES: u32 = 2_000;
-/// How many states are searched for a run that is shorter than one found by a random walk.
+/// The state limit when looking for a shorter counterexample than that of a random walk.
 const SHORTER: usize = 300_000;
 
-/// A search that a protocol asks for.
+/// One `search` line of a protocol, and its result.
 pub(super) struct Job<'a> {
     name: &'a str,
     program: &'a Program,
@@ -34,12 +34,14 @@ pub(super) struct Job<'a> {
     cluster: Cluster,
     /// A description of the search.
     searched: String,
+    /// The cache key.
     key: String,
-    /// The result, once the search is over.
+    /// The result, once the search has finished without a violation.
     pub facts: Option<SearchResult>,
 }
 
 impl Job<'_> {
+    /// Returns the input for the checker, or `None` if the initial state causes a runtime error.
     fn question(&self) -> Option<Question<'_>> {
         let rules = Rules {
             program: self.program,
@@ -53,7 +55,7 @@ impl Job<'_> {
             runs,
             ..
         } = *self.search;
-        // Where a loss makes a difference, it must be asked for.
+        // Where a loss makes a difference, the search has to ask for it explicitly.
         let losses = self.search.losses || self.program.arrives_once().is_none();
         let is_timed = matches!(runs, Runs::Timed(_));
         Some(Question {
@@ -78,7 +80,8 @@ impl Job<'_> {
 }
 
 impl Session<'_, '_> {
-    /// The searches that a protocol asks for, unless they cannot begin.
+    /// Creates a job for each search of a protocol. Reports and omits those that are too expensive
+    /// or have no valid initial state.
     pub fn jobs<'a>(&mut self, name: &'a str, program: &'a Program) -> Vec<Job<'a>> {
         let mut jobs = Vec::new();
         for search in &program.searches {
@@ -116,7 +119,7 @@ impl Session<'_, '_> {
         jobs
     }
 
-    /// Looks up the stored result of a search.
+    /// Completes a job from the cache, if its result is there.
     pub fn recall(&mut self, job: &mut Job<'_>) {
         job.facts = self.known.facts.get(&job.key).cloned();
         if let Some(facts) = &job.facts {
@@ -126,7 +129,8 @@ impl Session<'_, '_> {
         }
     }
 
-    /// Reports what a search has left open. A stored result says the same as a new one.
+    /// Warns about what a search left unchecked. A cached result gives the same warnings as a new
+    /// one.
     fn report_gaps(&mut self, job: &Job<'_>, facts: &SearchResult) {
         let (program, search) = (job.program, job.search);
         let warnings = &mut *self.diagnostics;
@@ -135,8 +139,8 @@ impl Session<'_, '_> {
         warnings.extend(violations::undecided(program, facts, &search.place));
     }
 
-    /// Searches, unless there is a result already. A search that stops at `limit`, and not at its
-    /// own limit of states, may be run again later.
+    /// Runs a job unless it has a result. If `states_max` cuts it short of its own state limit, no
+    /// result is recorded, so that a later call can run it in full.
     pub fn search(&mut self, job: &mut Job<'_>, limit: usize) {
         let Some(question) = self.open(job) else {
             return;
@@ -180,7 +184,8 @@ impl Session<'_, '_> {
         }
     }
 
-    /// Also checks what must eventually happen, if every state was searched and no claim is broken.
+    /// Checks the `eventually` claims and adds the result to `finding`. This needs the whole state
+    /// space, so they remain undecided after an incomplete search.
     fn eventually(
         &mut self,
         job: &Job<'_>,
@@ -198,7 +203,7 @@ impl Session<'_, '_> {
             return finding;
         }
 
-        // Messages arrive, unless the search says otherwise.
+        // For liveness, messages arrive unless the search asks for `losses`.
         let faults = Faults {
             losses: job.search.losses,
             ..question.faults
@@ -221,8 +226,8 @@ impl Session<'_, '_> {
         finding
     }
 
-    /// Makes some random walks, because a few are enough to find most mistakes. Searches on a
-    /// clock are skipped: their protocols may break in other orders.
+    /// Runs a few random walks, which are enough to find most errors. Timed searches are skipped:
+    /// their protocols may rely on timing, and fail in arbitrary orders.
     pub fn probe(&mut self, job: &mut Job<'_>) {
         if matches!(job.search.runs, Runs::Timed(_)) {
             return;
@@ -238,13 +243,15 @@ impl Session<'_, '_> {
         }
     }
 
-    /// The question of a job, if it is still open and worth answering.
+    /// Returns the spec of a job, unless the job is done, its protocol has failed, or searching has
+    /// stopped.
     fn open<'j>(&self, job: &'j Job<'_>) -> Option<Question<'j>> {
         let is_open = !self.is_over && job.facts.is_none() && !self.broken.contains(job.name);
         is_open.then(|| job.question()).flatten()
     }
 
-    /// Reports a violation in a protocol, with the shortest run that can be found quickly.
+    /// Reports a violation in a protocol, with the shortest counterexample that can be found
+    /// quickly.
     fn report(
         &mut self,
         job: &Job<'_>,
@@ -254,7 +261,7 @@ impl Session<'_, '_> {
     ) {
         self.broken.insert(job.name.to_string());
 
-        // A random walk finds long runs. The shortest one may be among the first states.
+        // Random walks find long runs. A small breadth-first search may find the shortest one.
         let may_be_shorter = !is_shortest && !matches!(job.search.runs, Runs::Timed(_));
         let shorter = may_be_shorter
             .then(|| {
@@ -279,6 +286,7 @@ impl Session<'_, '_> {
         }
 
         for (name, jobs) in by_name {
+            // A search without a result might still reach the goal.
             if self.broken.contains(name) || jobs.iter().any(|job| job.facts.is_none()) {
                 continue;
             }
@@ -301,7 +309,7 @@ impl Session<'_, '_> {
     }
 }
 
-/// Describes a search in words.
+/// Describes a search for display: `every order of 1 client, 3 servers, crashes`.
 fn searched(program: &Program, search: &Search) -> String {
     let runs = match search.runs {
         Runs::Every => "every order".to_string(),

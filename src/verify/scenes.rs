@@ -27,19 +27,20 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
-/// The maximum size in bytes of a search of a scene, before random walks take over.
+/// The memory limit in bytes for the exhaustive search of a scene, before random walks take over.
 const SCENE_BYTES: usize = 1 << 28;
-/// The maximum number of states of a scene that would never end, before random walks take over.
+/// The state limit for a scene with an infinite state space, before random walks take over.
 const SCENE_ENDLESS: usize = 20_000;
-/// The maximum number of states that are searched for a run that a scene asks for.
+/// The state limit when looking for the run that a scene asks for with `find`.
 const FIND_STATES: usize = 3_000_000;
-/// The number of runs for a scene whose protocol is searched on a clock.
+/// The number of runs for a scene whose protocol has only timed searches.
 const SCENE_RUNS: u32 = 2_000;
 
 impl Session<'_, '_> {
-    /// The result of searching a scene, unless it breaks a claim, which is reported, or is left for
-    /// later, which is counted.
+    /// Returns the search result for a scene, from the cache if possible. Returns `None` after
+    /// reporting an error or counting the search as postponed.
     pub(super) fn scene(&mut self, name: &str, play: &Play) -> Option<SearchResult> {
+        // `|` does not short-circuit, so both kinds of error are reported.
         if costs::are_too_large(&play.program, &play.cluster, &play.place, self.diagnostics)
             | costs::of_judges_are_too_large(play, self.diagnostics)
         {
@@ -50,6 +51,7 @@ impl Session<'_, '_> {
         let what = format!("what readers can do{}", at_most(within(play)));
         let key = key_of(play);
 
+        // An earlier scene of this build may have the same key.
         let known = self
             .known
             .facts
@@ -60,7 +62,7 @@ impl Session<'_, '_> {
             return Some(facts);
         }
 
-        // If a protocol breaks a claim, so do its scenes, and that has been reported.
+        // If a protocol violates a claim, so do its scenes, and that has already been reported.
         if self.is_over || (play.is_whole() && self.broken.contains(&play.protocol)) {
             self.unsearched += 1;
             return None;
@@ -74,6 +76,7 @@ impl Session<'_, '_> {
             self.search_scene(&name, play)?
         };
 
+        // A search that was cancelled midway has only a partial result, which must not be cached.
         if self.is_over {
             self.unsearched += 1;
             return None;
@@ -83,8 +86,8 @@ impl Session<'_, '_> {
         Some(facts)
     }
 
-    /// Searches all runs of a scene for one that breaks a claim, because the answer to a question
-    /// depends on it. `None` if that is left for later, which is counted.
+    /// Searches all runs of a scene for a counterexample to a claim on which a quiz answer depends.
+    /// Returns `None` after counting the search as postponed.
     pub(super) fn answer(
         &mut self,
         name: &str,
@@ -131,11 +134,12 @@ impl Session<'_, '_> {
         Some(facts)
     }
 
-    /// Searches a scene. `None` if it breaks a claim, which has then been reported.
+    /// Searches a scene. Returns `None` after reporting a violation that the scene does not expect.
     fn search_scene(&mut self, name: &str, play: &Play) -> Option<SearchResult> {
         let mut program = program(play);
         let mut finding = self.run_scene(name, play, &program);
-        // A claim about steps may stop the search before the one that the scene asks for breaks.
+        // A step claim may stop the search before the requested claim is violated; see
+        // `program_to_search`.
         if matches!(program, Cow::Owned(_))
             && breaks_a_step(&finding, &program)
             && asked_for(play, &finding).is_none()
@@ -154,7 +158,7 @@ impl Session<'_, '_> {
             }
             facts.repeats_from = broken.endless.as_ref().map(|endless| endless.repeats_from);
 
-            // The search ended there, so it has not seen anything beyond.
+            // The search stopped at the violation, so it has not seen the states beyond it.
             let is_missing = facts.run.is_empty() && play.find.is_some();
             if is_missing || play.endings.is_some() {
                 facts = self.search_beyond(name, play, &program, facts);
@@ -167,7 +171,8 @@ impl Session<'_, '_> {
         Some(facts)
     }
 
-    /// Searches a scene again without the claims that may break, and adds what that finds.
+    /// Searches a scene again without the claims that may be violated, and merges the result with
+    /// `first_result`.
     fn search_beyond(
         &mut self,
         name: &str,
@@ -192,13 +197,14 @@ impl Session<'_, '_> {
         }
     }
 
-    /// Reports a claim that a scene breaks although it should not.
+    /// Reports a violation that a scene does not expect.
     fn report_scene(&mut self, play: &Play, program: &Program, finding: &Finding) {
         let Some(broken) = &finding.broken else {
             return;
         };
         self.broken.insert(play.protocol.clone());
 
+        // Only the exhaustive search is breadth-first.
         let is_shortest = finding.counted == Unit::States;
         let question = question(play, program);
         let mut mistake = violations::broken(&question, broken, &play.place, is_shortest);
@@ -215,8 +221,9 @@ impl Session<'_, '_> {
         self.diagnostics.push(mistake);
     }
 
-    /// Finds what breaks in a scene that leaves out a line: an invariant of states if possible,
-    /// because protocols are designed for those; otherwise a claim about steps.
+    /// Finds what goes wrong in a variant in which a reader has changed a line or a number. Prefers
+    /// a state invariant, because protocols are designed around those; otherwise tries the step
+    /// claims.
     fn search_struck(&mut self, name: &str, play: &Play) -> SearchResult {
         let of_states = with_claims(&play.program, |_, claim| claim.never().is_none());
         let mut finding = self.run_scene(name, play, &of_states);
@@ -233,8 +240,9 @@ impl Session<'_, '_> {
         }
     }
 
-    /// Looks for a run within the bounds that the searches of its protocol have. It may be longer,
-    /// but most are not, and without bounds a search may never end.
+    /// Looks for the requested run within the bounds of the protocol's own searches. Most such runs
+    /// fit in them, and without bounds a search may never end. Returns `None` if this shortcut does
+    /// not apply or finds nothing.
     fn run_within(&mut self, name: &str, play: &Play, question: &Question<'_>) -> Option<Finding> {
         let within = bounds_of(play);
 
@@ -256,8 +264,8 @@ impl Session<'_, '_> {
         is_found.then_some(finding)
     }
 
-    /// Searches every order, or many random ones if there are too many, or runs on a clock if that
-    /// is how the protocol is searched.
+    /// Chooses a search method for a scene and runs it: exhaustive if possible, random walks if
+    /// there are too many states, or timed runs if that is how the protocol is searched.
     fn run_scene(&mut self, name: &str, play: &Play, program: &Program) -> Finding {
         let question = question(play, program);
         if let Some(finding) = self.run_within(name, play, &question) {
@@ -306,8 +314,8 @@ impl Session<'_, '_> {
         self.search_far(name, play, &question)
     }
 
-    /// Searches for the fewest moves that win a dare. If readers can go on for ever, only the runs
-    /// within the bounds of the protocol are searched to their end.
+    /// Searches for the fewest moves that win a dare. If the state space is infinite, only the runs
+    /// within the protocol's bounds are searched to their end.
     fn search_dare(&mut self, name: &str, play: &Play, question: &Question<'_>) -> Finding {
         let within = bounds_of(play);
         if within.is_everything() {
@@ -342,8 +350,9 @@ impl Session<'_, '_> {
         }
     }
 
-    /// Searches up to [`FIND_STATES`] states. If the search can never end, its progress line says
-    /// so, and it stops early once it has the run that the scene asks for.
+    /// Searches up to [`FIND_STATES_MAX`] states, or the scene's budget if that is larger. If the
+    /// state space is infinite, it stops early once it has the requested run; otherwise it starts
+    /// over with a progress line that says so.
     fn search_far(&mut self, name: &str, play: &Play, question: &Question<'_>) -> Finding {
         let far = bounds(FIND_STATES.max(play.budget.states as usize));
         let until_endless = Bounds {
@@ -362,6 +371,7 @@ impl Session<'_, '_> {
     }
 }
 
+/// Returns whether the finding violates a `never` claim, which is about a step, not a state.
 fn breaks_a_step(finding: &Finding, program: &Program) -> bool {
     match finding.broken.as_ref().map(|broken| &broken.violation) {
         Some(Violation::Claim(claim)) => program.claims[*claim].never().is_some(),
@@ -369,8 +379,8 @@ fn breaks_a_step(finding: &Finding, program: &Program) -> bool {
     }
 }
 
-/// Whether a scene may break a claim: it shows how that breaks, or what breaks if some lines are
-/// left out or put in.
+/// Returns whether a scene is allowed this violation: it asks for it with `find`, or it removes or
+/// adds lines to show what goes wrong. Runtime errors are never allowed.
 fn may_break(play: &Play, violation: &Violation) -> bool {
     match violation {
         Violation::Claim(claim) => {
@@ -380,11 +390,13 @@ fn may_break(play: &Play, violation: &Violation) -> bool {
     }
 }
 
-/// The hash of everything that a verdict about a scene depends on.
+/// Returns the cache key of a scene. The nesting and order of the tuples are part of the stored
+/// format; see [`crate::verify::cache`].
 fn key_of(play: &Play) -> String {
     let seeds: Vec<u32> = play.timings.iter().map(|timing| timing.seed).collect();
 
-    // This format is older than the single list of claims.
+    // Keys predate the single list of claims, so a claim is identified by its kind and its index in
+    // the JSON list for that kind.
     let asked = play.find.as_ref().map(|find| {
         let nth = play.program.place_in_json(find.claim);
         match play.program.claims[find.claim].kind {
@@ -400,6 +412,8 @@ fn key_of(play: &Play) -> String {
         is_on_a_clock(play),
         play.budget,
     );
+    // Only the runs stored for endings depend on seeds, so other scenes keep their key when those
+    // change.
     let endings = play
         .endings
         .as_ref()
@@ -415,6 +429,7 @@ fn key_of(play: &Play) -> String {
         .iter()
         .map(|id| play.program.claims[*id].name.as_str())
         .collect();
+    // An empty list is left out, not serialized as `[]`. Existing keys depend on that.
     if names.is_empty() {
         key(&asked)
     } else {
@@ -422,15 +437,15 @@ fn key_of(play: &Play) -> String {
     }
 }
 
-/// Whether a scene is searched on a clock: it acts by itself, and its protocol depends on
-/// durations, because all its searches are on a clock.
+/// Returns whether a scene is checked by timed runs: it plays automatically, and all searches of
+/// its protocol are timed, which means that the protocol relies on durations.
 pub(super) fn is_on_a_clock(play: &Play) -> bool {
     let searches = &play.program.searches;
     let is_timed = searches.iter().all(|it| matches!(it.runs, Runs::Timed(_)));
     play.drive == Drive::Auto && play.find.is_none() && is_timed && !searches.is_empty()
 }
 
-/// A run as it is stored; empty if there is none.
+/// Encodes a run for the cache. The result is empty if there is no run.
 fn written(play: &Play, run: Option<&[Move]>) -> Vec<u32> {
     let Some(run) = run else { return Vec::new() };
     let rules = play.rules();
@@ -439,7 +454,8 @@ fn written(play: &Play, run: Option<&[Move]>) -> Vec<u32> {
     moves::written(rules, &start, play.drive, &run).unwrap_or_default()
 }
 
-/// Whether the stored runs still do what they were stored for.
+/// Replays the runs in a cached result, and returns whether they still show what they were cached
+/// for.
 fn is_sound(play: &Play, facts: &SearchResult) -> bool {
     let finds = play.find.as_ref().is_none_or(|find| {
         let program = program(play);
@@ -447,6 +463,7 @@ fn is_sound(play: &Play, facts: &SearchResult) -> bool {
 
         let run = moves::read(question.rules, &question.start, question.drive, &facts.run);
         let Some(run) = run.filter(|run| !run.is_empty()) else {
+            // Only a dare may have no run: then it cannot be won, or no win was found.
             return find.is_dare && facts.run.is_empty();
         };
         match program.claims[find.claim].kind {
@@ -461,7 +478,7 @@ fn is_sound(play: &Play, facts: &SearchResult) -> bool {
     finds && endings.all(|(ending, run)| endings::of(play, run).as_ref() == Some(ending))
 }
 
-/// Whether a run returns at its end to the state in which it was before the moves that repeat.
+/// Returns whether a run ends in the state in which it was after `loop_start` moves.
 fn repeats(question: &Question<'_>, run: &[Move], from: Option<usize>) -> bool {
     let Some((once, again)) = from.and_then(|from| run.split_at_checked(from)) else {
         return false;
@@ -483,7 +500,7 @@ fn repeats(question: &Question<'_>, run: &[Move], from: Option<usize>) -> bool {
     before.is_some() && before == after(again)
 }
 
-/// Whether something is no longer possible at the end of a run.
+/// Returns whether a `possible` claim can no longer come true at the end of a run.
 fn is_stuck(question: &Question<'_>, claim: ClaimId, run: &[Move]) -> bool {
     let mut start = question.start.clone();
     if moves::replay(question.rules, &mut start, run, question.drive).is_err() {
@@ -505,13 +522,14 @@ fn is_stuck(question: &Question<'_>, claim: ClaimId, run: &[Move]) -> bool {
     let goes_on = &mut |_, _| ControlFlow::Continue(());
     let found = checker::search(&question, Method::Every, bounds(FIND_STATES), goes_on);
 
+    // An empty counterexample means that the state at the end of the run is itself the dead end.
     found
         .broken
         .as_ref()
         .is_some_and(|it| it.violation == Violation::Claim(claim) && it.moves.is_empty())
 }
 
-/// The run that reaches the goal, or breaks the claim, that the scene asks for.
+/// Returns the run that reaches the goal, or violates the claim, that the scene names in `find`.
 fn asked_for<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [Move]> {
     let claim = play.find.as_ref()?.claim;
     match &finding.broken {
@@ -520,15 +538,16 @@ fn asked_for<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [Move]> {
     }
 }
 
-/// The program that is searched for a scene. If the scene asks how a claim breaks, everything that
-/// might break before it is left out, except claims about what never happens to a single register.
+/// Returns the program to search for a scene. If the scene asks for a counterexample to a claim,
+/// all claims that might be violated first are removed, except `never` claims about a single
+/// register.
 ///
-/// Those stay because dead messages depend on them ([`crate::checker`]): without them no message is
-/// dead, and there may be ten times as many states. A search checks them on each step that it
-/// takes. So if it finishes, or breaks the invariant first, it has removed only messages that are
-/// really dead, and its answer is right: a shortest run, or none at all. If a step breaks one of
-/// them first, as may happen in a scene that leaves out lines, nothing is known about what follows,
-/// and the search is repeated without them.
+/// Those stay because the pruning of dead messages depends on them ([`crate::checker`]): without
+/// them no message is dead, and there may be ten times as many states. A search checks them on each
+/// step that it takes. So if it finishes, or violates the invariant first, it has pruned only
+/// messages that are really dead, and its answer is right: a shortest run, or none at all. If a
+/// step violates one of them first, as may happen in a scene that leaves out lines, nothing is
+/// known about what follows, and the search is repeated without them.
 fn program(play: &Play) -> Cow<'_, Program> {
     let asked = play.find.as_ref().map(|find| find.claim);
     if let Some(asked) = asked
@@ -544,7 +563,8 @@ fn program(play: &Play) -> Cow<'_, Program> {
     Cow::Owned(with_claims(&play.program, |id, _| !shown.contains(&id)))
 }
 
-/// The program without what might break before a claim does.
+/// Returns the program without the claims whose violation might stop the search before that of
+/// `target` is found.
 fn about(program: &Program, asked: ClaimId) -> Program {
     let kind = &program.claims[asked].kind;
     with_claims(program, |id, claim| match claim.kind {
@@ -555,8 +575,8 @@ fn about(program: &Program, asked: ClaimId) -> Program {
     })
 }
 
-/// The claims that a scene with all lines of its protocol shows broken, whatever its readers do:
-/// a sentence of its story waits for that, or an answer for readers is about it.
+/// Returns the claims that a scene with an unmodified protocol is meant to violate: a sentence of
+/// its story waits for the violation, or a quiz answer depends on it.
 fn shown_broken(play: &Play) -> BTreeSet<ClaimId> {
     if !play.is_whole() {
         return BTreeSet::new();
@@ -573,7 +593,7 @@ fn shown_broken(play: &Play) -> BTreeSet<ClaimId> {
     broken.chain(asked).collect()
 }
 
-/// The bounds of a scene: those of its protocol, except for a run that is looked for.
+/// Returns the search bounds of a scene: those of its protocol, or none if it looks for a run.
 fn within(play: &Play) -> Within {
     if looks_for_a_run(play) {
         Within::default()
@@ -582,12 +602,13 @@ fn within(play: &Play) -> Within {
     }
 }
 
-/// Whether a search is to find a run: one that the scene asks for, or that shows what goes wrong.
+/// Returns whether the search has to produce a run: one named by `find`, or one that shows what
+/// goes wrong in a variant.
 fn looks_for_a_run(play: &Play) -> bool {
     play.find.is_some() || play.changed.is_some()
 }
 
-/// The bounds that the searches of its protocol have.
+/// Returns the loosest bounds among the exhaustive searches of the scene's protocol.
 fn bounds_of(play: &Play) -> Within {
     let searches = play
         .program
@@ -600,7 +621,7 @@ fn bounds_of(play: &Play) -> Within {
     }
 }
 
-/// The question for the search of a scene: everything that its readers can do.
+/// Returns the spec for searching everything that the readers of a scene can do.
 fn question<'a>(play: &'a Play, program: &'a Program) -> Question<'a> {
     let find = play.find.as_ref();
     let found = find.map(|find| &play.program.claims[find.claim].kind);

@@ -1,4 +1,4 @@
-//! A series of searches: runs each of them, and records the results.
+//! The state shared by all searches of a build: the cache, progress events and verdicts.
 
 use crate::checker;
 use crate::checker::finding::Finding;
@@ -11,12 +11,12 @@ use std::ops::ControlFlow;
 
 /// The maximum number of states in a search of a protocol.
 pub(super) const STATES_MAX: usize = 120_000_000;
-/// The maximum size of such a search in bytes.
+/// The memory limit of such a search, in bytes.
 pub(super) const BYTES_MAX: usize = 900_000_000;
-/// The maximum size of random walks in bytes.
+/// The memory limit of random walks, in bytes.
 const WALK_BYTES_MAX: usize = 512 << 20;
 
-/// What was searched, and the result.
+/// A finished search and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     /// The protocol, or the scene and its protocol.
@@ -25,46 +25,48 @@ pub struct Verdict {
     pub searched: String,
     /// The result.
     pub facts: SearchResult,
-    /// Whether the result was stored before.
+    /// Whether the result came from the cache.
     pub kept: bool,
 }
 
-/// What is reported while searches run.
+/// A progress event of the searches.
 #[derive(Clone, Copy, Debug)]
 pub enum News<'a> {
     /// A search is running.
     Search {
-        /// What is searched.
+        /// The name of the search, for display.
         of: &'a str,
         /// The number of states visited so far.
         states: u64,
-        /// The number of steps between them.
+        /// The number of transitions between them.
         transitions: u64,
     },
-    /// A search is over.
+    /// A search has finished, or its result was found in the cache.
     Verdict(&'a Verdict),
 }
 
-/// Called with each report; may end all searches.
+/// A callback for search events. Returning `Break` cancels all remaining searches.
 pub type OnNews<'a> = dyn FnMut(News<'_>) -> ControlFlow<()> + 'a;
 
-/// The searches so far, and their results.
+/// The state of the searches of one build.
 pub(super) struct Session<'a, 'n> {
+    /// The results of earlier builds.
     pub known: ResultCache,
+    /// The results that this build has reused or computed.
     pub kept: &'a mut ResultCache,
     pub news: &'a mut OnNews<'n>,
     pub diagnostics: &'a mut Diagnostics,
     pub verdicts: Vec<Verdict>,
-    /// The protocols that break a claim.
+    /// The names of the protocols that have an error, and so are not searched any further.
     pub broken: BTreeSet<String>,
-    /// Whether no more searches are to run.
+    /// Whether searching was cancelled or is disabled. Cached results are still used.
     pub is_over: bool,
-    /// How many searches are left for later.
+    /// The number of postponed searches of scenes. Those of protocols are counted by their jobs.
     pub unsearched: usize,
 }
 
 impl Session<'_, '_> {
-    /// Searches for an answer, and reports the progress under this name.
+    /// Runs the model checker, and reports its progress under `name`.
     pub fn ask(
         &mut self,
         name: &str,
@@ -72,7 +74,7 @@ impl Session<'_, '_> {
         method: Method,
         bounds: Bounds,
     ) -> Finding {
-        // Random walks remember little, but there may be as many as there are threads.
+        // A random walk needs little memory, but one runs on each thread.
         let bytes = match method {
             Method::Orders(_) => WALK_BYTES_MAX,
             _ => bounds.bytes,
@@ -89,7 +91,7 @@ impl Session<'_, '_> {
         })
     }
 
-    /// Stores the result of a search, and reports it.
+    /// Caches the result of a search, adds it to the verdicts and reports it to the callback.
     pub fn conclude(
         &mut self,
         subject: &str,
@@ -110,7 +112,7 @@ impl Session<'_, '_> {
     }
 }
 
-/// The bounds of the runs that are searched, in words: `, with at most 4 clicks`.
+/// Describes the bounds as a suffix: `, with at most 4 clicks`. It is empty if there are none.
 pub(super) fn at_most(within: Within) -> String {
     let clicks = within.clicks.map(|most| counted(most, "click"));
     let messages = within
@@ -124,7 +126,7 @@ pub(super) fn at_most(within: Within) -> String {
     format!(", with at most {}", most.join(" and "))
 }
 
-/// These many states, and the memory and threads of this machine.
+/// Returns the default resource limits for a search of up to `states_max` states on all cores.
 pub(super) fn bounds(states: usize) -> Bounds {
     let threads = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     Bounds {

@@ -1,4 +1,4 @@
-//! Finds claims that no search checks.
+//! Warns about claims that no search checks.
 
 use crate::diagnostic::{Diagnostic, Diagnostics};
 use crate::protocol::claim::{ClaimKind, DecidedBy};
@@ -30,12 +30,12 @@ pub fn warn(protocols: &Protocols, scenes: &[Scene], diagnostics: &mut Diagnosti
     }
 }
 
-/// Whether a search or one of these scenes checks a claim.
+/// Returns whether a search or one of these scenes checks a claim.
 ///
-/// A search checks everything that can be seen in the runs that it covers. A scene checks
-/// everything that its readers can do, with two exceptions: if it changes lines, it may break
-/// claims; and if it asks for a run that breaks a claim, it checks only that one. A goal is checked
-/// only by a scene that asks for it.
+/// A search checks everything that is observable in the runs that it covers. A scene checks
+/// everything that its readers can do, with two exceptions: if it changes lines, it is allowed to
+/// violate claims; and if it asks for a counterexample to one claim, it checks only that one. A
+/// goal is checked only by a scene that asks for it.
 fn is_checked(program: &Program, plays: &[&Play], id: ClaimId) -> bool {
     let claim = &program.claims[id];
     let is_goal = |claim: ClaimId| program.claims[claim].kind == ClaimKind::Goal;
@@ -43,6 +43,7 @@ fn is_checked(program: &Program, plays: &[&Play], id: ClaimId) -> bool {
     match claim.kind.decided_by() {
         DecidedBy::Nothing => true,
         DecidedBy::Futures => program.searches.iter().any(|search| {
+            // A search with `duplicates` does not check `eventually` claims.
             let may_repeat = search.duplicates && claim.kind == ClaimKind::Eventually;
             search.runs == Runs::Every && !may_repeat
         }),
@@ -59,7 +60,7 @@ fn is_checked(program: &Program, plays: &[&Play], id: ClaimId) -> bool {
     }
 }
 
-/// The search that would check a claim.
+/// Returns a hint that names the search that would check a claim.
 fn what_to_add(program: &Program, claim: &Claim) -> String {
     match claim.kind {
         ClaimKind::Eventually => {
@@ -80,8 +81,9 @@ fn what_to_add(program: &Program, claim: &Claim) -> String {
     }
 }
 
-/// Whether a cast has an actor of every role that a claim is about.
+/// Returns whether the cast has an actor of every role that a claim reads.
 fn is_about(claim: &Claim, cluster: &Cluster) -> bool {
+    // Both the roles of a claim and the actors of a role are 64-bit sets.
     let roles = claims::looks_at(claim);
     (0..64).all(|role| roles >> role & 1 == 0 || cluster.set(RoleId(role)) != 0)
 }

@@ -1,4 +1,5 @@
-//! Turns the violations that searches have found into mistakes, each with the run that leads to it.
+//! Turns violations into errors that list the run leading to them, and inconclusive searches into
+//! warnings.
 
 use crate::checker;
 use crate::checker::finding::{Counterexample, Endless, Violation};
@@ -23,13 +24,14 @@ use crate::verify::outside::why;
 use crate::verify::session::bounds;
 use std::ops::ControlFlow;
 
-/// The maximum number of sentences of a run in a message.
+/// The maximum number of steps of a run that an error lists.
 const SENTENCES_MAX: usize = 60;
-/// The maximum number of states that are searched for a claim that could stand instead.
+/// The state limit for checking that a suggested weaker claim holds.
 const INSTEAD_STATES: usize = 100_000;
 
+/// A counterexample as text for an error message.
 struct RunInWords {
-    /// What kind of run it is.
+    /// The line that introduces the list of steps.
     how: String,
     sentences: Vec<String>,
     /// The world at its end.
@@ -38,8 +40,8 @@ struct RunInWords {
     crashed: Vec<ActorId>,
 }
 
-/// The mistake of a protocol that breaks a claim, with the run that breaks it. `by` is the place of
-/// the search or scene that found it, and whether the run is a shortest one.
+/// Returns the error for a counterexample. `search_span` points to the search or scene that found
+/// it, and `is_shortest` says whether no shorter one exists.
 pub fn broken(
     question: &Question<'_>,
     broken: &Counterexample,
@@ -52,6 +54,7 @@ pub fn broken(
         events,
         endless,
     } = broken;
+    // Only timed runs have events.
     let run = if events.is_empty() {
         of_moves(question, moves, is_shortest)
     } else {
@@ -80,7 +83,7 @@ pub fn broken(
     mistake
 }
 
-/// The moves of a run in words.
+/// Describes a run that consists of the checker's moves.
 fn of_moves(question: &Question<'_>, moves: &[Move], is_shortest: bool) -> RunInWords {
     let (sentences, end) = sentences(question.rules, &question.start, moves, question.drive);
     let count = moves.len();
@@ -108,7 +111,7 @@ fn of_moves(question: &Question<'_>, moves: &[Move], is_shortest: bool) -> RunIn
     }
 }
 
-/// The same for the events of a run on a clock.
+/// Describes a timed run, with the time of each event.
 fn of_events(question: &Question<'_>, events: &[Event]) -> RunInWords {
     let rules = question.rules;
     let mut end = question.start.clone();
@@ -154,7 +157,7 @@ fn event_in_words(rules: Rules<'_>, step: Step, happened: &Happened) -> String {
     }
 }
 
-/// The mistake for something that must eventually happen but need not.
+/// Returns the error for a violated `eventually` claim.
 fn never_happens(
     rules: Rules<'_>,
     claim: ClaimId,
@@ -196,7 +199,8 @@ fn never_happens(
     }
     help.push_str(&values(rules, claim, end));
 
-    // If the run ends there, readers wonder about everything that could still happen.
+    // If the run ends instead of looping, explain why the steps that are still enabled do not
+    // count.
     if from == sentences.len() {
         let mut flying = end.flying.iter();
         if flying.any(|envelope| could_be_handled(rules, end, envelope)) {
@@ -229,8 +233,9 @@ fn could_act(rules: Rules<'_>, world: &World, actor: ActorId) -> bool {
     world.actors[actor].alive && enabled.is_ok_and(|all| !all.is_empty())
 }
 
-/// What to write if something is put off for ever: that its actions are fair, or that it stays
-/// possible. Only what holds is recommended, as far as a small search can tell.
+/// Suggests a fix for an `eventually` claim that is postponed forever: making actions fair, or
+/// weakening the claim to `possible`. Suggests only what a small search confirms; otherwise returns
+/// an empty string.
 fn what_holds(question: &Question<'_>, claim: ClaimId) -> String {
     let name = &question.rules.program.claims[claim].name;
     let only = with_claims(question.rules.program, |id, _| id == claim);
@@ -265,7 +270,7 @@ fn what_holds(question: &Question<'_>, claim: ClaimId) -> String {
     String::new()
 }
 
-/// Whether a small search finds out that nothing breaks in this program.
+/// Returns whether a small search proves all claims of `program`.
 fn holds(question: &Question<'_>, program: &Program, method: Method) -> bool {
     let question = Question {
         rules: Rules {
@@ -280,16 +285,17 @@ fn holds(question: &Question<'_>, program: &Program, method: Method) -> bool {
     found.broken.is_none() && found.complete && found.undecided.is_empty()
 }
 
-/// The end of the sentence about a lost message.
+/// The end of the sentence about a lost message, by which such steps are recognized later.
 const LOST: &str = "gets lost.";
 
-/// Whether an action of a protocol waits for time.
+/// Returns whether any action of a protocol has an `after` delay.
 fn waits(program: &Program) -> bool {
     let mut rules = program.roles.iter().flat_map(|role| &role.rules);
     rules.any(|rule| matches!(rule.trigger, Trigger::Action { after: Some(_), .. }))
 }
 
-/// The mistake for any other violation.
+/// Returns the error for a violation with a finite run: a runtime error, or any claim except
+/// `eventually`.
 fn mistake(
     rules: Rules<'_>,
     violation: &Violation,
@@ -346,8 +352,8 @@ fn mistake(
         .help(help)
 }
 
-/// The values that break a claim at the end of a run, after the claim's own sentence. What happens
-/// to a single register is visible in the run itself.
+/// Returns the claim's own sentence and the final values that violate it. It is empty for a claim
+/// about a single register, whose change is visible in the run itself.
 fn why_broken(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
     let how = match claim.kind {
         _ if claim.register.is_some() => return String::new(),
@@ -369,10 +375,10 @@ fn why_broken(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
     how + &values(rules, claim, end)
 }
 
-/// A run in sentences, as a numbered list, with the position of the first one that repeats.
+/// Formats the steps of a run as a numbered list, and marks where its loop begins.
 fn listed(sentences: &[String], repeats_from: Option<usize>) -> String {
     let mut text = String::new();
-    // What matters is at the end.
+    // The violation is at the end, so a long run loses its beginning.
     let skipped = sentences.len().saturating_sub(SENTENCES_MAX);
     if skipped > 0 {
         text.push_str(&format!("\n     … after {skipped} other steps:"));
@@ -388,7 +394,7 @@ fn listed(sentences: &[String], repeats_from: Option<usize>) -> String {
     text
 }
 
-/// The final values of the registers that a claim reads.
+/// Formats the final values of the registers that a claim reads, one line per actor.
 fn values(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
     let mut text = String::new();
 
@@ -416,7 +422,8 @@ fn values(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
     text
 }
 
-/// Reports a search that ended before it had visited every state, although its line sets no limit.
+/// Returns a warning if a search stopped before it had visited every state, unless it reached the
+/// `states` limit of its own line.
 pub fn incomplete(program: &Program, facts: &SearchResult, search: &Search) -> Option<Diagnostic> {
     let most = search.states;
     let is_as_asked = most.is_some_and(|most| facts.states >= most.into());
@@ -438,7 +445,7 @@ pub fn incomplete(program: &Program, facts: &SearchResult, search: &Search) -> O
     Some(Diagnostic::warning(search.place.clone(), message).help(help))
 }
 
-/// Reports a search that would never end, with the rule that is to blame.
+/// Returns a warning if the state space is infinite, pointing to the rule that causes the growth.
 pub fn never_ends(program: &Program, facts: &SearchResult, by: &Place) -> Option<Diagnostic> {
     let Unbounded {
         what,
@@ -484,7 +491,7 @@ pub fn never_ends(program: &Program, facts: &SearchResult, by: &Place) -> Option
     Some(warning.help(format!("{help}\nit has seen {seen}")))
 }
 
-/// Reports the claims about the future that a search could not decide.
+/// Returns a warning for each `possible` or `eventually` claim that a search could not decide.
 pub fn undecided(program: &Program, facts: &SearchResult, by: &Place) -> Vec<Diagnostic> {
     let claims = program.numbered_claims();
     let unknown = claims.filter(|(_, it)| facts.undecided.contains(&it.name));
@@ -498,7 +505,7 @@ pub fn undecided(program: &Program, facts: &SearchResult, by: &Place) -> Vec<Dia
         .collect()
 }
 
-/// What a claim says, after `whether`.
+/// Describes a claim as a clause that can follow "whether".
 pub fn claimed(program: &Program, id: ClaimId) -> String {
     let claim = &program.claims[id];
     match claim.never() {
@@ -508,7 +515,8 @@ pub fn claimed(program: &Program, id: ClaimId) -> String {
     }
 }
 
-/// One or more sentences for each move, and the world at the end.
+/// Returns one text for each move, and the world at the end. Stops after a move that cannot be
+/// replayed.
 pub(super) fn sentences(
     rules: Rules<'_>,
     opening: &World,
@@ -525,7 +533,7 @@ pub(super) fn sentences(
             break;
         };
 
-        // The steps are taken again one by one, for what each rule says.
+        // Replay the move step by step, to collect the `say` of each rule.
         let mut world = before;
         let mut said = Vec::new();
 
@@ -593,7 +601,7 @@ fn plain(rules: Rules<'_>, one: &Move) -> String {
     }
 }
 
-/// `door 1 acts: push.`, with the parameter of the action if it has one.
+/// Describes an action, with its parameter if it has one: `door 1 acts: push.`
 fn acts(rules: Rules<'_>, actor: ActorId, rule: Option<usize>, chosen: Option<&Value>) -> String {
     let role = &rules.program.roles[rules.cluster.role(actor)];
     let action = rule
