@@ -1,5 +1,5 @@
-//! Turns the files of a deck into words, scenes and search results, and into templates: the
-//! built-in ones and the deck's own.
+//! Parses the files of a deck into slides, scenes and words, searches its protocols, and merges its
+//! templates with the built-in ones.
 
 use crate::deck::caption::{self, Caption, CaptionRoles, Captions, Images};
 use crate::deck::pictures::SceneNames;
@@ -27,17 +27,17 @@ use crate::words::{self, Words};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// Comments in protocols that begin like this are for readers.
+/// The prefix of protocol comments that are shown to readers.
 const ABOUT: &str = "#:";
-/// The endings of tables. If there are several, the first one is read.
+/// The file extensions of tables, in order of precedence.
 pub const TABLES: [&str; 5] = ["tsv", "csv", "xlsx", "xlsm", "ods"];
 /// The folder with the texts in other languages.
 pub const TRANSLATIONS: &str = "translations/";
 
-/// A deck that has been read, and its protocols searched.
+/// A parsed deck with the results of its searches.
 #[derive(Debug)]
 pub struct Content {
-    /// The settings and slides, if they could be read.
+    /// The settings and slides, if they could be parsed.
     pub deck: Option<Deck>,
     /// The looks of its roles.
     pub looks: Looks,
@@ -49,12 +49,12 @@ pub struct Content {
     pub verdicts: Vec<Verdict>,
     /// The number of searches that were postponed.
     pub unsearched: usize,
-    /// The results of searches, for the next build.
+    /// The search results to save for the next build.
     pub kept: ResultCache,
 }
 
-/// Reads a deck and searches its protocols. Its texts are in the language of `translation` if there
-/// is one. Adds problems to `diagnostics`.
+/// Parses a deck, applies `translation` if there is one, and searches its protocols. Adds errors
+/// and warnings to `diagnostics`.
 pub fn read(
     inputs: &Inputs,
     translation: Option<&Translation>,
@@ -83,8 +83,7 @@ pub fn read(
     let mut scenes = read_scenes(content, &protocols, &words, &called, diagnostics);
     translate_scenes(&mut scenes, translation);
 
-    // After a mistake, some roles may be missing, because the mistake may be where they are
-    // declared.
+    // After an error, some roles may be missing, because the error may be in their declaration.
     let is_complete = !any_mistake(&diagnostics[known..]);
     let looks = Looks::of(&roles(&scenes, &protocols), is_complete, given, diagnostics)
         .in_theme(theme_text(settings.as_ref(), files));
@@ -122,7 +121,8 @@ pub fn read(
     }
 }
 
-/// Reads only the slides of a deck. The rest has no mistakes, and is as it was `before`.
+/// Parses only the settings and slides again. The rest of the deck must be free of errors and
+/// unchanged since `previous`.
 pub(super) fn read_slides(
     inputs: &Inputs,
     translation: Option<&Translation>,
@@ -144,7 +144,7 @@ pub(super) fn read_slides(
     read_deck(Some(settings), &slides, files, &captions, diagnostics)
 }
 
-/// How the texts of a deck are read.
+/// Returns the context for rendering a deck's texts. Links to slides do not resolve in it yet.
 fn captions<'a>(
     content: &'a Folder,
     roles: &'a CaptionRoles,
@@ -163,11 +163,11 @@ fn captions<'a>(
     }
 }
 
-/// The table of slides, with the scenes that it can name.
+/// The table of slides, with the scenes that it can refer to.
 struct NamedSlides<'a> {
     table: &'a Arc<Source>,
     scenes: &'a [Scene],
-    /// Whether the scenes are all that the deck has.
+    /// Whether `scenes` is complete. After an error, some may be missing.
     is_complete: bool,
 }
 
@@ -197,14 +197,15 @@ fn read_deck(
     )
 }
 
-/// The style with the colours of a deck.
+/// Returns the CSS of the deck's theme, or an empty string if there is no such theme.
 fn theme_text<'f>(settings: Option<&Settings>, files: &'f built_in::TemplateFiles) -> &'f str {
     let name = settings.map_or(settings::THEME, |settings| &settings.theme);
     let theme = files.get(&templates::theme(name));
     theme.map_or("", |theme| &theme.text)
 }
 
-/// Runs the searches whose results are not `kept`, and gives each scene what they have found.
+/// Runs the searches whose results are not in `cache`, and applies the results to the scenes.
+/// Searches nothing if the deck already has an error.
 fn search(
     inputs: &Inputs,
     protocols: &Protocols,
@@ -220,6 +221,7 @@ fn search(
         let searches = inputs.searches;
         verify::verify(protocols, scenes, kept, searches, &mut news, diagnostics)
     };
+    // The searches are over, so there is nothing left for the callback to cancel.
     let _ = on_progress(Progress::Searched {
         found: kept,
         left: verified.unsearched,
@@ -237,7 +239,7 @@ fn search(
     verified
 }
 
-/// The settings of a deck, in the language of `translation` if there is one.
+/// Parses `deck.toml`, and applies `translation` if there is one.
 pub(super) fn settings(
     content: &Folder,
     files: &built_in::TemplateFiles,
@@ -263,7 +265,7 @@ pub(super) fn settings(
     Some(settings)
 }
 
-/// The results of earlier searches. Warns if none of them can be read.
+/// Parses the search cache. Warns if it has entries, but none is readable.
 fn earlier_results(inputs: &Inputs, diagnostics: &mut Diagnostics) -> ResultCache {
     if ResultCache::is_foreign(&inputs.checks) {
         let path = format!("{}/.checks", inputs.content.name);
@@ -277,6 +279,7 @@ fn earlier_results(inputs: &Inputs, diagnostics: &mut Diagnostics) -> ResultCach
     ResultCache::read(&inputs.checks)
 }
 
+/// Parses `scenes.toml`, which is optional.
 fn read_scenes(
     content: &Folder,
     protocols: &Protocols,
@@ -286,6 +289,7 @@ fn read_scenes(
 ) -> Vec<Scene> {
     let Some(bytes) = content.files.get("scenes.toml") else {
         if misnamed(content, "scenes.toml").is_some() {
+            // This call only reports the missing file, with a hint to rename the other one.
             source(content, "scenes.toml", diagnostics);
         }
         return Vec::new();
@@ -294,14 +298,14 @@ fn read_scenes(
     scene::read::scenes(&source, protocols, words, called, diagnostics)
 }
 
-/// Adds the translations of what registers hold to the words of the pages.
+/// Adds the translations of the protocols' symbolic values to `words`.
 fn add_values(words: &mut Words, protocols: &Protocols) {
     for program in protocols.values().flatten() {
         words.add_values(program.words.iter().zip(&program.translated_words));
     }
 }
 
-/// Puts the texts of scenes into the language of `translation`, if there is one.
+/// Translates the texts of scenes, if there is a translation.
 fn translate_scenes(scenes: &mut [Scene], translation: Option<&Translation>) {
     let Some(translation) = translation else {
         return;
@@ -312,7 +316,7 @@ fn translate_scenes(scenes: &mut [Scene], translation: Option<&Translation>) {
     }
 }
 
-/// The names of roles for readers, if they differ from those in the protocols.
+/// Returns the display names of the roles that `deck.toml` or the translation renames.
 fn called(
     given: &[RoleSettings],
     protocols: &Protocols,
@@ -332,7 +336,8 @@ fn called(
             if called.contains_key(&role.name) {
                 continue;
             }
-            // Earlier versions asked for this plural, whatever the protocol says.
+            // Earlier versions asked translators for this plural, whatever the protocol declared,
+            // and their tables must keep working.
             let former = former_plural(&role.name);
             let many = translation.name(&former);
             let many = if many == former {
@@ -351,7 +356,7 @@ fn called(
     called
 }
 
-/// The scene called `name`, if it plays. Otherwise adds a mistake to `diagnostics`.
+/// Returns the scene `name` if it plays a protocol. Otherwise reports an error.
 pub fn playing<'a>(
     scenes: &'a [Scene],
     name: &str,
@@ -386,7 +391,7 @@ pub fn playing<'a>(
     None
 }
 
-/// Turns everything that an author says in scenes and in their protocols into HTML.
+/// Renders the authors' texts in scenes, and the reader comments of their protocols, as HTML.
 fn say_all(
     scenes: &mut [Scene],
     protocols: &Protocols,
@@ -406,8 +411,8 @@ fn say_all(
     for scene in scenes {
         scene.typeset(&about, &mut |written| {
             let Caption { html, text, .. } = sentence(written, captions, diagnostics);
-            // Without markup, a formula consists of its characters, and an image is left out.
-            // So are speaker notes.
+            // The source serves as the plain text unless the two really differ: a formula becomes
+            // its characters, images and speaker notes are left out, and a translation replaces it.
             let has_other_text = html.contains("<math")
                 || html.contains("<img")
                 || written.value.contains(":::")
@@ -417,7 +422,7 @@ fn say_all(
     }
 }
 
-/// What a protocol says to readers, in comments that begin with `#:`, as HTML.
+/// Renders the `#:` comments of a protocol as HTML.
 fn about(protocol: &Arc<Source>, captions: &Captions<'_>, diagnostics: &mut Diagnostics) -> String {
     let words: String = protocol
         .text
@@ -431,7 +436,7 @@ fn about(protocol: &Arc<Source>, captions: &Captions<'_>, diagnostics: &mut Diag
         return String::new();
     }
 
-    // It begins with a whole line, because spaces at the beginning have a meaning in a list.
+    // Start at the beginning of the line, because indentation is significant in a Markdown list.
     let first = words[..first].rfind('\n').map_or(0, |before| before + 1);
     let words = &words[first..end];
     let cell = Cell {
@@ -441,8 +446,8 @@ fn about(protocol: &Arc<Source>, captions: &Captions<'_>, diagnostics: &mut Diag
     caption::read(&cell, Images::Inside, captions, diagnostics).html
 }
 
-/// A line of a protocol as readers see it. Everything else becomes spaces, so that mistakes are
-/// reported where they are. Markdown ignores the spaces at the beginning of each line.
+/// Replaces everything in a line with spaces except the text of a reader comment. This preserves
+/// byte offsets, so that errors point to the right place in the protocol.
 fn for_readers(line: &str) -> String {
     match line.strip_prefix(ABOUT) {
         Some(words) => " ".repeat(ABOUT.len()) + words,
@@ -450,13 +455,13 @@ fn for_readers(line: &str) -> String {
     }
 }
 
-/// Turns a sentence in `scenes.toml` into HTML.
+/// Renders a string from `scenes.toml` as HTML.
 fn sentence(
     say: &Placed<String>,
     captions: &Captions<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    // The text is between quotation marks.
+    // The span includes the quotation marks.
     let Place { source, range } = &say.place;
     let range = range.start + 1..range.end - 1;
     let cell = Cell {
@@ -466,6 +471,8 @@ fn sentence(
 
     let mut caption = caption::read(&cell, Images::Inside, captions, diagnostics);
 
+    // In double quotes, TOML silently turns the start of `\times`, `\neq` or `\rho` into a control
+    // character.
     if caption.html.contains("<math") {
         let written = source.text[say.place.range.clone()].replace("\\\\", "");
         let is_lost = |escape| written.starts_with('"') && written.contains(escape);
@@ -477,7 +484,7 @@ fn sentence(
         }
     }
 
-    // A single paragraph is running text.
+    // A single paragraph is inline text, and needs no `<p>`.
     let one = caption
         .html
         .strip_prefix("<p>")
@@ -488,6 +495,7 @@ fn sentence(
     caption
 }
 
+/// Parses all files `protocols/*.protocol`. One with errors is entered as `None`.
 fn protocols(
     content: &Folder,
     translation: Option<&Translation>,
@@ -512,7 +520,7 @@ fn protocols(
     protocols
 }
 
-/// Reads a protocol with its texts in another language.
+/// Parses a protocol with its texts translated.
 fn read_translated(
     source: &Arc<Source>,
     translation: &Translation,
@@ -530,7 +538,7 @@ fn read_translated(
     Ok(program)
 }
 
-/// All roles of a deck, in the order in which its scenes and then its protocols name them.
+/// Returns all role names of a deck, in order of first use by its scenes and then its protocols.
 fn roles(scenes: &[Scene], protocols: &Protocols) -> Vec<String> {
     let cast = scenes
         .iter()
@@ -547,7 +555,7 @@ fn roles(scenes: &[Scene], protocols: &Protocols) -> Vec<String> {
     roles
 }
 
-/// The languages into which a deck is translated, by the files in the folder `translations`.
+/// Returns the tags of the languages that have a table in the folder `translations`.
 pub fn languages(content: &Folder) -> BTreeSet<&str> {
     let names = content
         .files
@@ -565,7 +573,7 @@ fn is_table(name: &str) -> bool {
     TABLES.contains(&ending.to_lowercase().as_str())
 }
 
-/// Warns about translations in a format that is not read, such as Excel's `de.txt`.
+/// Warns about translations in an unsupported format, such as Excel's `de.txt`.
 pub fn unread_translations(content: &Folder, diagnostics: &mut Diagnostics) {
     for path in content.files.keys().filter(|path| !is_table(path)) {
         let name = path.strip_prefix(TRANSLATIONS);
@@ -585,7 +593,7 @@ pub fn unread_translations(content: &Folder, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// The texts of a deck in another language, if it has them.
+/// Parses the translation into `language`. Reports an error if there is none.
 pub fn translation(
     content: &Folder,
     language: &str,
@@ -596,19 +604,20 @@ pub fn translation(
     Some(Translation::read(language, &table, diagnostics))
 }
 
-/// The files that may be the table with this name. The first one that there is counts.
+/// Returns the possible file names of the table `name`, in order of precedence.
 fn table_files(name: &str) -> [String; 5] {
     TABLES.map(|ending| format!("{name}.{ending}"))
 }
 
-/// The file of the table with this name.
+/// Returns the name of the file from which the table `name` is read.
 pub fn table_file(content: &Folder, name: &str) -> Option<String> {
     table_files(name)
         .into_iter()
         .find(|file| content.files.contains_key(file))
 }
 
-/// The table with this name. In a spreadsheet, it is read as people see it who speak `language`.
+/// Loads the table `name`, and warns about other files that seem to be the same table. Spreadsheet
+/// cells are formatted for `language`.
 pub fn table(
     content: &Folder,
     name: &str,
@@ -652,7 +661,7 @@ pub fn table(
     }
 }
 
-/// The text of a file that every deck must have. If it is missing, adds a mistake to `diagnostics`.
+/// Returns the text of a required file. Reports an error if it is missing.
 pub fn source(content: &Folder, name: &str, diagnostics: &mut Diagnostics) -> Option<Arc<Source>> {
     let path = format!("{}/{name}", content.name);
     if let Some(bytes) = content.files.get(name) {
@@ -674,7 +683,8 @@ pub fn source(content: &Folder, name: &str, diagnostics: &mut Diagnostics) -> Op
     None
 }
 
-/// What to do if a file has nearly this name, or is the only table.
+/// Returns a hint if another file is probably meant to be `name`: it has nearly this name, or is
+/// the only table.
 fn misnamed(content: &Folder, name: &str) -> Option<String> {
     let (stem, ending) = name.rsplit_once('.')?;
     if ending == "toml" {
@@ -698,14 +708,15 @@ fn misnamed(content: &Folder, name: &str) -> Option<String> {
         return remedy(other, stem);
     }
 
-    // Excel saves tabs as `.txt`, but so many other files end like that, too.
+    // Excel saves tab-separated tables as `.txt`, but so many other files have that extension that
+    // the hint is only conditional.
     let names = content.files.keys().filter(|_| folder.is_empty());
     let texts = names.filter(|other| other.to_lowercase().ends_with(".txt"));
     let text = texts.min_by_key(|other| !other.to_lowercase().contains(stem))?;
     Some(format!("if `{text}` is the table, rename it to `{name}`"))
 }
 
-/// Whether a file seems to be a copy of the table called `name`: `slides (1).csv`,
+/// Returns whether a file seems to be a copy of the table `name`: `slides (1).csv`,
 /// `Lecture - slides.csv`, `slides.xlsx.csv`.
 fn is_copy(file: &str, name: &str) -> bool {
     let (folder, name) = name.split_at(name.rfind('/').map_or(0, |end| end + 1));
@@ -716,8 +727,8 @@ fn is_copy(file: &str, name: &str) -> bool {
     meant(file).is_some() && words.any(|word| word == name.to_lowercase())
 }
 
-/// The ending that a table should have; empty if another program has to save it again. `None` if
-/// the file is no table.
+/// Returns the extension that a table file should have, or an empty string if it has to be
+/// converted by another program. Returns `None` if the file is not a table.
 fn meant(file: &str) -> Option<&'static str> {
     let lower = file.to_lowercase();
     let mut endings = lower.rsplit('.');
@@ -726,18 +737,18 @@ fn meant(file: &str) -> Option<&'static str> {
         "xls" | "xlsb" | "xltx" | "fods" | "ots" | "numbers" | "gsheet" => Some(""),
         "tab" | "slides" => Some("tsv"),
         "txt" => match endings.next()? {
-            // Excel saves tabs under this name, and a browser may add a number.
+            // Excel saves tab-separated tables under this name, and a browser may add a number.
             stem if stem.trim_end_matches(|it: char| !it.is_alphabetic()) == "slides" => {
                 Some("tsv")
             }
-            // Windows hides the end of a name, so that somebody may have added one.
+            // Windows hides extensions, so `slides.tsv.txt` looks like `slides.tsv`.
             ending => known(ending),
         },
         ending => known(ending),
     }
 }
 
-/// How to make the table called `name` from this file.
+/// Returns a hint on how to turn `file` into the table `name`.
 fn remedy(file: &str, name: &str) -> Option<String> {
     Some(match meant(file)? {
         "" => {
@@ -747,7 +758,8 @@ fn remedy(file: &str, name: &str) -> Option<String> {
     })
 }
 
-/// The built-in templates, with those that the deck replaces by files of the same names.
+/// Returns the built-in templates, overridden and extended by the deck's own. Warns about those
+/// that no page uses.
 pub fn template_files(own: &Folder, diagnostics: &mut Diagnostics) -> built_in::TemplateFiles {
     let mut files: built_in::TemplateFiles = built_in::sources();
     let has_bundles = own.files.keys().any(|path| path.starts_with("bundles/"));
@@ -760,14 +772,14 @@ pub fn template_files(own: &Folder, diagnostics: &mut Diagnostics) -> built_in::
                 diagnostics.push(unused(&source, path, is_module, &files));
             }
         } else if files.get(path).is_none_or(|ours| ours.text != source.text) {
-            // A copy of a template changes nothing.
+            // An unchanged copy keeps counting as built in.
             files.insert(path.clone(), source);
         }
     }
     files
 }
 
-/// Whether pages use a template of a deck that has no built-in counterpart.
+/// Returns whether pages use a deck's template that has no built-in counterpart.
 fn is_used(own: &Folder, path: &str) -> bool {
     let is_partial = path.starts_with("partials/");
     path.starts_with("theme/")
@@ -792,7 +804,7 @@ fn unused(
     Diagnostic::warning(source.place(0..0), message).help(remedy)
 }
 
-/// Whether the text of a template names another one.
+/// Returns whether the text of a template contains the path of another one.
 fn includes(text: &[u8], path: &str) -> bool {
     text.windows(path.len())
         .any(|window| window == path.as_bytes())

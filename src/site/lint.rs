@@ -1,8 +1,8 @@
-//! Finds things that are valid but probably unintended.
+//! Warns about things that are valid but probably unintended.
 //!
-//! Every build reports what readers do not see: slides behind a dead end, texts that are longer
-//! than their slide, and pictures without a slide. `synod check` also gives advice: about headlines
-//! and pictures that do not fit, stories that are hard to follow, and colours with low contrast.
+//! Every build reports what readers would miss: slides behind a dead end, texts that overflow their
+//! slide, and scenes without a slide. `synod check` adds warnings about headlines and pictures that
+//! do not fit, stories that are hard to follow, and colours with low contrast.
 
 use crate::deck::Deck;
 use crate::deck::caption::Caption;
@@ -45,7 +45,7 @@ const PAIRS: [(&str, &[&str]); 3] = [
     ),
 ];
 
-/// Warns about slides, texts and pictures that no reader gets to see, or not at once.
+/// Warns about slides, texts and scenes that readers cannot see, or not without scrolling.
 pub fn unseen(
     deck: &Deck,
     by_slide: &[Option<&Scene>],
@@ -69,7 +69,7 @@ pub fn unseen(
     }
 }
 
-/// The names of the scenes that slides show.
+/// Returns the names of the scenes that slides refer to.
 fn shown(deck: &Deck) -> BTreeSet<&str> {
     deck.slides
         .iter()
@@ -77,7 +77,7 @@ fn shown(deck: &Deck) -> BTreeSet<&str> {
         .collect()
 }
 
-/// Gives advice about slides with their scenes, all scenes, and the deck's theme.
+/// Runs the optional checks on the slides, scenes and theme of a deck.
 pub fn advise(
     deck: &Deck,
     scenes: &[Scene],
@@ -151,6 +151,7 @@ fn story(play: &Play, diagnostics: &mut Diagnostics) {
             );
         }
 
+        // Warn once, at the first sentence beyond the limit.
         if nth == SENTENCES_MAX {
             let message = format!("this story has {} sentences", play.story.beats.len());
             advise(
@@ -184,7 +185,8 @@ fn story(play: &Play, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// An action `after` some time that could happen at the end of a sentence, as `until` names it.
+/// Returns an action with an `after` delay that is enabled at the end of a beat, in the syntax of
+/// `until`.
 fn awaited(play: &Play, nth: usize) -> Option<String> {
     let mut world = play.opening.clone();
     let events: usize = (0..=nth).map(|nth| play.story.events_of(nth).len()).sum();
@@ -196,7 +198,7 @@ fn awaited(play: &Play, nth: usize) -> Option<String> {
     up.find_map(|actor| timed_action(play, &world, actor))
 }
 
-/// An action `after` some time that an actor could do, with its name.
+/// Returns an enabled action of `actor` with an `after` delay, as `actor: action`.
 fn timed_action(play: &Play, world: &World, actor: ActorId) -> Option<String> {
     if !world.actors[usize::from(actor.0)].alive {
         return None;
@@ -213,8 +215,9 @@ fn timed_action(play: &Play, world: &World, actor: ActorId) -> Option<String> {
     Some(format!("{name}: {action}"))
 }
 
-/// The actors that a sentence names although they do nothing in its beat and the beat does not wait
-/// for them. At the end of a story in which something never happens, that may be what it is about.
+/// Returns the names of the actors that a sentence mentions although they do nothing in its beat
+/// and the beat does not wait for them. A beat about something that never happens is exempt,
+/// because idleness may be its point.
 fn idle(play: &Play, nth: usize) -> Vec<String> {
     let (beat, events) = (&play.story.beats[nth], play.story.events_of(nth));
     let is_never = |until: &Until| matches!(until, Until::Never(_));
@@ -238,7 +241,7 @@ fn takes_part(actor: ActorId, Event { happened, .. }: &Event) -> bool {
     happened.actor == actor || from == Some(actor) || is_chosen
 }
 
-/// Whether a text contains a name, and not only as a part of another word.
+/// Returns whether `text` contains `name`, and not only as a part of another word.
 fn names(text: &str, name: &str) -> bool {
     text.match_indices(name).any(|(at, name)| {
         let (before, after) = (&text[..at], &text[at + name.len()..]);
@@ -246,10 +249,11 @@ fn names(text: &str, name: &str) -> bool {
     })
 }
 
-/// The right answer may have this many more characters than any other, or half as many again.
+/// The correct answer may be this many characters longer than the longest other one, or 50% if that
+/// is more.
 const LONGER_MAX: usize = 10;
 
-/// Warns if the right answer is much longer than the others: readers then choose it unread.
+/// Warns if the correct answer is much longer than the others, which gives it away.
 fn long_answer(answers: &[Answer], diagnostics: &mut Diagnostics) {
     let length = |answer: &Answer| answer.say.value.chars().count();
     let is_right = |answer: &&Answer| answer.is_right == Some(true);
@@ -268,7 +272,7 @@ fn long_answer(answers: &[Answer], diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Words that people avoid in what they know to be true.
+/// Words that quiz authors tend to use only in wrong answers.
 const ABSOLUTE: [&str; 2] = ["always", "never"];
 
 /// Warns if several answers of a deck say “always” or “never”, and all of them are wrong.
@@ -300,7 +304,7 @@ fn is_absolute(answer: &Answer) -> bool {
     words.any(|word| ABSOLUTE.contains(&word))
 }
 
-/// Warns about what the first slide does not show if it is a cover.
+/// Warns about what the first slide ignores if it has no title, and so is the cover.
 fn cover(first: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
     if !first.title.text.is_empty() {
         return;
@@ -324,6 +328,7 @@ fn cover(first: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
     }
 }
 
+/// Warns about slides whose disabled buttons leave readers stuck.
 fn dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {
     let last = deck.slides.len().saturating_sub(1);
     for (nth, slide) in deck.slides.iter().enumerate() {
@@ -363,7 +368,7 @@ fn headline(slide: &Slide, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// Warns about a text that cannot be seen at once.
+/// Warns about a caption that makes readers scroll.
 fn caption(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
     let Caption {
         html, text, images, ..
@@ -380,7 +385,7 @@ fn caption(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) 
     }
 }
 
-/// Warns if no points appear one by one although the author has asked for that.
+/// Warns if the author asks for points to appear one by one, but none does.
 fn at_once(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
     if !slide.is_one_by_one || points(slide, scene) > 0 {
         return;
@@ -400,7 +405,7 @@ fn at_once(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) 
     diagnostics.push(Diagnostic::warning(slide.place.clone(), message).help(help));
 }
 
-/// Red, green and blue, if a colour is written as `#rrggbb`.
+/// Parses `#rrggbb` or `#rgb` into red, green and blue.
 fn hex(colour: &str) -> Option<[u8; 3]> {
     let digits = colour.strip_prefix('#')?;
     let digits: String = match digits.len() {
@@ -413,6 +418,7 @@ fn hex(colour: &str) -> Option<[u8; 3]> {
     Some([part(0)?, part(2)?, part(4)?])
 }
 
+/// Warns about text colours with too little contrast, in light and in dark mode.
 fn contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let colours = colours(&theme.text);
     for (ground, texts) in PAIRS {
@@ -443,13 +449,13 @@ fn contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// The contrast of two colours (WCAG 2.2, "contrast ratio").
+/// Returns the contrast ratio of two colours, from 1 to 21. The formula is that of WCAG 2.2.
 fn ratio(one: [u8; 3], other: [u8; 3]) -> f64 {
     let (one, other) = (luminance(one), luminance(other));
     (one.max(other) + 0.05) / (one.min(other) + 0.05)
 }
 
-/// The relative luminance of a colour (WCAG 2.2).
+/// Returns the relative luminance of an sRGB colour. The constants are those of WCAG 2.2.
 fn luminance(colour: [u8; 3]) -> f64 {
     let linear = colour.map(|part| {
         let part = f64::from(part) / 255.0;

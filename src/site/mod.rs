@@ -1,4 +1,4 @@
-//! Turns the files of a deck into the files of a site: all of them, or none if there is a mistake.
+//! Turns the files of a deck into the files of a site: all of them, or none if there is an error.
 
 pub mod content;
 mod lint;
@@ -50,19 +50,19 @@ pub struct Inputs {
     pub content: Folder,
     /// The deck's own files that replace built-in templates.
     pub templates: Folder,
-    /// The results of earlier searches, as written by
+    /// The contents of `.checks`: the search cache, as serialized by
     /// [`crate::verify::cache::ResultCache::write`].
     pub checks: String,
-    /// The optional parts to make.
+    /// The build options.
     pub extras: Extras,
-    /// When to run searches that have no cached result.
+    /// Whether to run searches that have no cached result.
     pub searches: Searches,
     /// Its position among several decks, if it is built with others.
     pub series: Option<Series>,
 }
 
 impl Inputs {
-    /// The files that searches depend on.
+    /// Returns the names and contents of the files that searches depend on.
     pub fn searched(&self) -> impl Iterator<Item = (&String, &Vec<u8>)> {
         self.content
             .files
@@ -74,11 +74,11 @@ impl Inputs {
 /// The optional parts of a build.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Extras {
-    /// Speaker notes in the window for giving a talk and on paper.
+    /// Whether to include speaker notes in the presenter window and the printout.
     pub notes: bool,
-    /// `deck.html`, all slides in one document.
+    /// Whether to build `deck.html`, which has all slides in one document.
     pub single: bool,
-    /// Advice about things that are valid but probably unintended.
+    /// Whether to warn about things that are valid but probably unintended.
     pub advice: bool,
 }
 
@@ -91,20 +91,21 @@ pub struct Site {
     pub card: Card,
     /// The files, by name.
     pub files: BTreeMap<String, Contents>,
-    /// The results of searches, for the next build.
+    /// The new contents of `.checks`, to pass to the next build.
     pub checks: String,
     /// The number of searches that were postponed.
     pub unsearched: usize,
-    /// The address at which the deck will be, or empty.
+    /// The URL at which the deck will be published, or empty.
     pub address: String,
-    /// The pages that name a picture of their slide, which is still to be drawn.
+    /// The pages that refer to a preview image of their slide, which the caller still has to
+    /// render.
     pub previews: Vec<String>,
-    /// The same deck in other languages, by their tags. Each is in a folder with this name.
+    /// The same deck in other languages, by language tag. The tag is also the name of its folder.
     pub translations: BTreeMap<String, Site>,
 }
 
 impl Site {
-    /// All files with those of its translations, by their path.
+    /// Returns all files by path, including those of translations.
     pub fn all_files(&self) -> BTreeMap<String, &Contents> {
         let files = self.files.iter();
         let mut all: BTreeMap<String, &Contents> =
@@ -117,7 +118,7 @@ impl Site {
         all
     }
 
-    /// The same with their bytes, which are put together for one file at a time.
+    /// Like [`Site::all_files`], but with the bytes, which are assembled for one file at a time.
     pub fn all_bytes(&self) -> impl Iterator<Item = (String, Cow<'_, [u8]>)> {
         let files = self.all_files().into_iter();
         files.map(|(name, contents)| (name, contents.bytes()))
@@ -136,20 +137,20 @@ pub enum Progress<'a> {
     },
     /// A search has made progress or has finished.
     Searches(News<'a>),
-    /// All searches of the deck in one language are over.
+    /// All searches for one language of the deck have finished.
     Searched {
-        /// Their results, also if some of them have found mistakes.
+        /// The cacheable results, even if other searches have found errors.
         found: &'a ResultCache,
-        /// The number of searches that were left for later.
+        /// The number of postponed searches.
         left: usize,
     },
 }
 
-/// Called regularly with the progress of a build. It can stop the searches by returning `Break`.
+/// A callback for the progress of a build. It can cancel the searches by returning `Break`.
 pub type OnBuild<'a> = dyn FnMut(Progress<'_>) -> ControlFlow<()> + 'a;
 
-/// Builds a deck in all its languages and reports to `on_progress` regularly. Adds mistakes and
-/// warnings to `diagnostics`; returns `None` if there is a mistake.
+/// Builds a deck in all its languages and reports to `on_progress` regularly. Adds errors and
+/// warnings to `diagnostics`; returns `None` if there is an error.
 pub fn build(
     inputs: &Inputs,
     on_progress: &mut OnBuild<'_>,
@@ -159,7 +160,8 @@ pub fn build(
     content::unread_translations(&inputs.content, diagnostics);
     let languages = content::languages(&inputs.content);
     if !languages.is_empty() {
-        // Nothing is searched twice, and only a deck by itself lies beside the others of a series.
+        // Translations reuse the search results. They lie in subfolders, so they do not link to the
+        // other decks of a series.
         let inputs = Inputs {
             checks: site.checks.clone(),
             series: None,
@@ -175,8 +177,8 @@ pub fn build(
     Some(site)
 }
 
-/// Builds a deck in another language than its `own`. What is wrong with the deck itself has been
-/// reported already.
+/// Builds a translation of a deck. Reports only errors, and warnings about the translation itself:
+/// the deck's own warnings have been reported already.
 fn translated(
     inputs: &Inputs,
     language: &str,
@@ -202,7 +204,7 @@ fn translated(
     site
 }
 
-/// The languages in which there is the same deck, besides that of `translation` or its `own`.
+/// Returns links to the deck in each language except the one being built.
 fn other_languages(
     inputs: &Inputs,
     translation: Option<&Translation>,
@@ -227,19 +229,19 @@ fn other_languages(
     .collect()
 }
 
-/// What there is to translate.
+/// The texts that a translation lacks.
 #[derive(Debug, Default)]
 pub struct Untranslated {
     /// How many texts have no translation yet.
     pub n_texts: usize,
-    /// The rows that the table lacks for them, in the order of the slides. Each says on which slide
-    /// its text is.
+    /// The rows to add to the table, in the order of the slides. Each names the slide on which its
+    /// text first appears.
     pub rows: String,
-    /// The first row of a new table.
+    /// The header row for a new table.
     pub header: String,
 }
 
-/// The texts of a deck that have no translation into this language yet. Adds mistakes to
+/// Finds the texts of a deck that have no translation into `language` yet. Adds errors to
 /// `diagnostics`.
 pub fn untranslated(
     inputs: &Inputs,
@@ -258,6 +260,7 @@ pub fn untranslated(
 
     let files = content::template_files(&inputs.templates, diagnostics);
     let on_progress = &mut |_: Progress<'_>| ControlFlow::Continue(());
+    // The translation records each text that it is asked for and does not have.
     let content = content::read(inputs, Some(&translation), &files, on_progress, diagnostics);
 
     let seen = FirstSeen::of(&content);
@@ -275,7 +278,8 @@ pub fn untranslated(
     }
 }
 
-/// Builds a deck in its `own` language, or in that of `translation`.
+/// Builds a deck in one language: that of `translation`, or else its own. `original_language` is
+/// used only with a translation.
 fn build_in(
     inputs: &Inputs,
     translation: Option<&Translation>,
@@ -328,6 +332,7 @@ fn build_in(
     )?;
 
     let address = deck.settings.address.clone();
+    // Link previews need absolute URLs, so they exist only if the deck has an address.
     let previewed = deck.slides.iter().filter(|_| !address.is_empty());
     let site = Site {
         title: deck.settings.title.clone(),
@@ -342,15 +347,15 @@ fn build_in(
     (!any_mistake(diagnostics)).then_some(site)
 }
 
-/// The title of a deck, if it can be read; [`build`] reports the problems if not.
+/// Returns the title of a deck, or `None` if `deck.toml` is invalid, which [`build`] reports.
 pub fn title(inputs: &Inputs) -> Option<String> {
     let mut diagnostics = Diagnostics::new();
     let source = content::source(&inputs.content, "deck.toml", &mut diagnostics)?;
     settings::read(&source, &[], &[], &mut diagnostics).map(|settings| settings.title)
 }
 
-/// Makes the front page of several decks from the folder and the card of each. It uses the theme
-/// and language of the first deck. Adds mistakes to `diagnostics`; returns `None` if there is one.
+/// Builds the front page of several decks from the folder name and card of each. It uses the theme
+/// and language of the first deck. Adds errors to `diagnostics`; returns `None` if there is one.
 pub fn front(
     own_templates: &Folder,
     title: &str,
@@ -374,7 +379,8 @@ pub fn front(
     (!any_mistake(diagnostics)).then_some(site)
 }
 
-/// Reads a deck and searches its protocols, without making pages. Adds problems to `diagnostics`.
+/// Parses a deck and searches its protocols, without rendering pages. Adds errors and warnings to
+/// `diagnostics`.
 pub fn read_content(
     inputs: &Inputs,
     on_progress: &mut OnBuild<'_>,
@@ -384,20 +390,20 @@ pub fn read_content(
     content::read(inputs, None, &files, on_progress, diagnostics)
 }
 
-/// A scene as a picture that plays by itself.
+/// A scene as a self-contained animated SVG.
 #[derive(Debug)]
 pub struct Picture {
     /// The SVG.
     pub svg: String,
-    /// The time until it starts over, in milliseconds.
+    /// The duration of one loop, in milliseconds.
     pub length_ms: u32,
 }
 
-/// The maximum length of a picture, in seconds.
+/// The maximum duration of an animation, in seconds.
 const PICTURE_SECONDS_MAX: u32 = 120;
 
-/// Makes a picture of the story of the scene `name`, in the language of the deck or in another one.
-/// Adds mistakes to `diagnostics`; returns `None` if there is one.
+/// Renders the story of the scene `name` as an animated SVG, translated if `language` is given.
+/// Adds errors to `diagnostics`; returns `None` if there is one.
 pub fn picture(
     inputs: &Inputs,
     (name, language): (&str, Option<&str>),
@@ -436,7 +442,7 @@ pub fn picture(
     })
 }
 
-/// Why a scene cannot be a picture, and what to do about it.
+/// Returns an error message and a hint if a scene cannot be animated.
 fn refused(name: &str, play: &Play) -> Option<(String, String)> {
     let seconds = animation::length_ms(play).div_ceil(1000);
     if play.story.beats.is_empty() && play.find.is_some() {
@@ -459,8 +465,8 @@ fn refused(name: &str, play: &Play) -> Option<(String, String)> {
     }
 }
 
-/// The scene that represents the deck on the front page: the author's choice, or else the last of
-/// the scenes with the most beats.
+/// Chooses the scene that represents the deck on the front page: the author's choice, or else the
+/// last of the scenes with the most beats.
 fn preview<'a>(
     deck: &Deck,
     scenes: &'a [Scene],
@@ -489,7 +495,7 @@ fn preview<'a>(
     told_as_chosen.or_else(longest).map(|(scene, _)| scene)
 }
 
-/// The scenes with a story or a demo that is short enough for a picture.
+/// Returns the scenes that have a story or a demo that is short enough to animate.
 fn told(scenes: &[Scene]) -> impl Iterator<Item = (&Scene, &Play)> + Clone {
     let plays = scenes
         .iter()
@@ -500,7 +506,7 @@ fn told(scenes: &[Scene]) -> impl Iterator<Item = (&Scene, &Play)> + Clone {
     })
 }
 
-/// The scene of each slide, in the order of the slides.
+/// Returns the scene of each slide, in the order of the slides.
 fn by_slide<'a>(deck: &Deck, scenes: &'a [Scene]) -> Vec<Option<&'a Scene>> {
     let by_name: BTreeMap<&str, &Scene> = scenes
         .iter()
@@ -510,10 +516,10 @@ fn by_slide<'a>(deck: &Deck, scenes: &'a [Scene]) -> Vec<Option<&'a Scene>> {
     deck.slides.iter().map(scene).collect()
 }
 
-/// The name and the content of a page.
+/// The file name and contents of a page.
 type Page = (String, Sealed);
 
-/// All pages of a deck, by name.
+/// Renders all pages of a deck, and returns them by file name.
 fn all_pages(
     pages: &Pages<'_>,
     deck: &Deck,
@@ -522,7 +528,7 @@ fn all_pages(
     on_progress: &mut OnBuild<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<BTreeMap<String, Contents>> {
-    // The other pages take as long as all slides together, so we make both in parallel.
+    // The other pages take as long as all slides together, so we render both in parallel.
     let (slides, others) = both(
         diagnostics,
         |diagnostics| slides(pages, deck, scenes, on_progress, diagnostics),
@@ -543,7 +549,7 @@ fn all_pages(
     Some(all.map(|(name, page)| (name, page.html)).collect())
 }
 
-/// The pages of the slides.
+/// Renders the page of each slide, and a redirect from its former name if it has one.
 fn slides(
     pages: &Pages<'_>,
     deck: &Deck,
@@ -553,7 +559,8 @@ fn slides(
 ) -> Option<Vec<Page>> {
     let mut made = Vec::with_capacity(scenes.len());
     for (nth, slide) in deck.slides.iter().enumerate() {
-        // A template that cannot be filled cannot be filled for the next slide either.
+        // A template that fails for one slide would fail for the next one too, so stop at the
+        // first.
         made.push((slide.page.clone(), pages.slide(nth, scenes, diagnostics)?));
         if let Some(former) = &slide.former_page {
             made.push((former.clone(), pages.moved(slide, diagnostics)?));
@@ -566,7 +573,7 @@ fn slides(
     Some(made)
 }
 
-/// The pages about the slides: overview, talk, paper.
+/// Renders the overview, the presenter window and the printout.
 fn other_pages(
     pages: &Pages<'_>,
     scenes: &[Option<&Scene>],
@@ -589,7 +596,8 @@ fn other_pages(
     ])
 }
 
-/// Runs `this`, and `that` in parallel on another thread. The diagnostics of `this` come first.
+/// Runs `first` on this thread and `second` on another one. The diagnostics of `first` come first,
+/// so their order does not depend on timing.
 fn both<A, B: Send>(
     diagnostics: &mut Diagnostics,
     this: impl FnOnce(&mut Diagnostics) -> A,

@@ -1,10 +1,10 @@
-//! Turns the place of a text in the files of a deck into the slide on which readers first see it.
+//! Maps the span of a text to the slide on which readers first see it.
 
 use crate::diagnostic::Place;
 use crate::site::content::Content;
 use std::collections::BTreeMap;
 
-/// Where readers first see a text, in the order in which people translate.
+/// Where readers first see a text. It sorts in the order in which translators get the texts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Seen {
     /// On every slide, or on the cover.
@@ -20,23 +20,23 @@ pub enum Seen {
 pub enum Part {
     /// Its row in the table.
     Texts,
-    /// What its scene says.
+    /// The texts of its scene.
     Scene,
-    /// What its protocol says.
+    /// The texts of its protocol.
     Protocol,
 }
 
-/// Where readers first see each part of a deck.
+/// The first use of each slide, scene and protocol of a deck.
 #[derive(Default)]
 pub struct FirstSeen<'c> {
-    /// The slides and the scenes, by the file and the row in which each begins.
+    /// The slides and scenes, by the [`row_key`] at which each begins.
     rows: BTreeMap<(&'c str, usize), Seen>,
-    /// The protocols, by their files.
+    /// The protocols, by file path.
     protocols: BTreeMap<&'c str, Seen>,
 }
 
 impl<'c> FirstSeen<'c> {
-    /// Finds this out for a deck.
+    /// Builds the index for a deck.
     pub fn of(content: &'c Content) -> FirstSeen<'c> {
         let mut first = FirstSeen::default();
         let mut slides_of_scenes = BTreeMap::new();
@@ -60,12 +60,14 @@ impl<'c> FirstSeen<'c> {
         first
     }
 
-    /// Where readers first see the text at this place. Without one, it is about the whole deck.
+    /// Returns the first use of the text at `span`. A text without a span belongs to the whole
+    /// deck.
     pub fn at(&self, text: Option<&Place>) -> Seen {
         let Some(text) = text.filter(|text| !text.source.path.ends_with("deck.toml")) else {
             return Seen::Everywhere;
         };
 
+        // A text belongs to the nearest slide or scene that begins at or above it in the same file.
         let (path, row) = row(text);
         let above = self.rows.range((path, 0)..=(path, row)).next_back();
         let seen = above.map(|(_, seen)| seen).or(self.protocols.get(path));
@@ -73,7 +75,7 @@ impl<'c> FirstSeen<'c> {
     }
 }
 
-/// The file of a place, and its row in a spreadsheet, or where its line begins in a text.
+/// Returns a sort key for a span: its file, and its spreadsheet row or the offset of its line.
 fn row(place: &Place) -> (&str, usize) {
     let before = &place.source.text[..place.range.start];
     let row = match place.cell() {
