@@ -1,25 +1,25 @@
-//! Finds out what Apalache says about a trace. Its files have no words for it: that runs repeat,
-//! and what they break, is in variables that it adds to those of the model.
+//! Extracts the verdict from a trace of Apalache. Its files do not state it: the loop of a run and
+//! the violated property are encoded in variables that Apalache adds to those of the model.
 
 use crate::trace::value::Value;
 use crate::trace::written::{End, State, Verdict, Written};
 
-/// Whether a state is part of what repeats.
+/// The variable that is true in the states of the loop.
 const IN_LOOP: &str = "__InLoop";
-/// What stands before the name of a variable, for its value where the loop begins.
+/// The prefix of the variables that hold a copy of the state in which the loop begins.
 const SAVED: &str = "__saved_";
-/// What stands after the name of the property that does not hold.
+/// The suffix of the variable that is named after the violated property.
 const PROPERTY: &str = "_init";
 
-/// Whether a file of Apalache with this description is a counterexample. Those that only show a run
-/// are called `example`.
+/// Returns whether a file with this description is a counterexample from Apalache. The names of
+/// files that only show a run begin with `example`.
 pub fn is_counterexample(description: &str, path: &str) -> bool {
     let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
     description.starts_with("Created by Apalache") && !name.starts_with("example")
 }
 
-/// Finds the loop, and the property that does not hold because of it. The last state is the one in
-/// which the loop begins.
+/// Detects a loop and the property that it violates, and records both in `trace`. The last state of
+/// such a trace equals the one in which the loop begins.
 pub fn read_loop(written: &mut Written) {
     let Some(last) = written.states.len().checked_sub(1) else {
         return;
@@ -54,7 +54,7 @@ pub fn read_loop(written: &mut Written) {
     }
 }
 
-/// Whether `end` has saved the values of this state.
+/// Returns whether `state` has the values that are saved in `last_state`.
 fn is_saved(state: &State, end: &State) -> bool {
     let mut saved = end.variables.iter().filter_map(|(name, value)| {
         let name = name.strip_prefix(SAVED)?;

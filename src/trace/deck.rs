@@ -1,4 +1,4 @@
-//! Turns moments into the files of a deck: one slide and one picture for each.
+//! Turns snapshots into the files of a deck: one slide and one scene for each.
 
 use crate::protocol::show::with_dashes;
 use crate::table::apostrophe;
@@ -13,23 +13,23 @@ use std::collections::BTreeMap;
 
 /// The role of the only card, if there are no actors.
 const STATE: &str = "state";
-/// The maximum number of messages in a picture, and the same if all of them are new.
+/// The maximum number of messages in a picture, and the maximum if only new ones are drawn.
 const ALL_MAX: usize = 4;
 const NEW_MAX: usize = 6;
 
-/// Everything that the deck tells.
+/// The inputs for generating the files of a deck.
 pub struct Story<'a> {
-    /// What the author says.
+    /// The author's settings.
     pub settings: &'a Settings,
     /// What is shown, and how.
     pub plan: &'a Plan,
-    /// The moments, in their order.
+    /// The snapshots, in order.
     pub moments: &'a [Moment],
     /// The number of the last state.
     pub last: usize,
     /// What happens after it.
     pub end: End,
-    /// What the tool says.
+    /// The tool's verdict.
     pub verdict: &'a Verdict,
     /// The name of the file with the trace.
     pub name: &'a str,
@@ -40,13 +40,13 @@ struct Row {
     scene: String,
     title: String,
     wording: Wording,
-    /// Markdown.
+    /// A Markdown link after the caption, or empty.
     link: String,
     details: String,
 }
 
 impl Story<'_> {
-    /// The files, by name.
+    /// Generates the files, by name.
     pub fn files(&self) -> BTreeMap<String, Vec<u8>> {
         let files = [
             ("deck.toml", self.settings()),
@@ -57,7 +57,7 @@ impl Story<'_> {
         files.into()
     }
 
-    /// The title of the deck: the author's, or what is wrong.
+    /// Returns the title of the deck: the author's, or else what is wrong.
     fn title(&self) -> String {
         if let Some(title) = &self.settings.title {
             return title.clone();
@@ -76,7 +76,7 @@ impl Story<'_> {
         let mut text = format!("title       = {}\n", quoted(&self.title()));
         text.push_str(&format!("description = {}\n", quoted(&description)));
 
-        // The usual plural of these names would be wrong.
+        // The default plural of these names would be wrong.
         let role = &self.plan.role;
         if !self.plan.actors.is_empty() && role.ends_with(['s', 'x']) {
             text.push_str(&format!("\n[role.{role}]\nplural = \"{role}es\"\n"));
@@ -88,7 +88,8 @@ impl Story<'_> {
         format!("state{}", self.moments[nth].numbers.0)
     }
 
-    /// The pictures. Each continues the one before, and so holds only what changes.
+    /// Generates `scenes.toml`. Each scene continues the previous one, and so lists only what
+    /// changes.
     fn scenes(&self) -> String {
         let about =
             "# One picture for each step. Each continues the one before, and says what changes.";
@@ -104,7 +105,8 @@ impl Story<'_> {
             text.push_str(&scene);
         }
 
-        // At the end, nothing stands out: readers compare what everybody holds.
+        // The last scene changes nothing, so nothing is highlighted, and readers compare the final
+        // values.
         if self.ends() {
             let last = self.scene(self.moments.len() - 1);
             text.push_str(&format!("\n[scene.end]\nafter = \"{last}\"\n"));
@@ -189,14 +191,15 @@ impl Story<'_> {
         text
     }
 
-    /// What all share is the title of a box around them.
+    /// Returns the `cluster` line, which shows the shared values as the title of a box around the
+    /// actors.
     fn shared(&self, moment: &Moment) -> String {
         let mut title = self.all_shared(moment, |shown| &shown.label);
         if title.is_empty() {
             return title;
         }
 
-        // The last part of a path may be name enough.
+        // If the labels are too long, try the last component of each path.
         if title.chars().count() > TEXT_MAX {
             let short = self.all_shared(moment, |shown| &shown.path[shown.path.len() - 1]);
             title = shortened(&short);
@@ -204,7 +207,7 @@ impl Story<'_> {
         format!("cluster = {{ title = {} }}\n", quoted(&title))
     }
 
-    /// Everything that all share, with these names.
+    /// Formats all shared values as `name: value`, separated by dots.
     fn all_shared(&self, moment: &Moment, name: fn(&ShownValue) -> &String) -> String {
         self.plan
             .shared
@@ -215,7 +218,7 @@ impl Story<'_> {
             .join(" · ")
     }
 
-    /// The name of an actor in scenes, in quotes.
+    /// Returns the quoted name by which scenes refer to an actor: `"node 1"`.
     fn actor(&self, nth: usize) -> String {
         format!("\"{} {}\"", self.plan.role, nth + 1)
     }
@@ -237,8 +240,8 @@ impl Story<'_> {
         format!("dead = [{}]\n", dead.join(", "))
     }
 
-    /// The messages on their way, of which the last `n_new` are new. If there are too many to see,
-    /// only the new ones are shown, or none.
+    /// Returns the `messages` line for the messages in flight, of which the last `n_new` are new.
+    /// If there are too many to draw, it has only the new ones, or is empty.
     fn messages(&self, moment: &Moment, n_new: usize) -> String {
         let new = moment.messages.len() - n_new;
         for (messages, most) in [
@@ -256,7 +259,8 @@ impl Story<'_> {
         String::new()
     }
 
-    /// A message as scenes write it, and on how many lines it travels.
+    /// Returns the number of channels on which a message is drawn, and its entries for the
+    /// `messages` line.
     fn message(&self, message: &Message) -> (usize, Vec<String>) {
         let Message { from, to, .. } = message;
         let text = message.drawn();
@@ -280,12 +284,12 @@ impl Story<'_> {
         (all.len(), all)
     }
 
-    /// Whether the deck has a slide about the end.
+    /// Returns whether the deck has a final slide about the verdict.
     fn ends(&self) -> bool {
         self.end != End::Open || *self.verdict != Verdict::Fine
     }
 
-    /// The table of slides.
+    /// Generates `slides.tsv`.
     fn slides(&self) -> String {
         let mut rows: Vec<Row> = (0..self.moments.len()).map(|nth| self.slide(nth)).collect();
         if self.ends() {
@@ -317,7 +321,7 @@ impl Story<'_> {
             written.expect("all rows have the same length");
         }
         let bytes = writer.into_inner().expect("memory can be written");
-        // Without this mark, Excel takes a table for text in an old encoding.
+        // Without a byte order mark, Excel assumes a legacy encoding.
         format!("\u{FEFF}{}", String::from_utf8_lossy(&bytes))
     }
 
@@ -393,7 +397,8 @@ impl Story<'_> {
     }
 }
 
-/// The registers of a card as a table: all of them, or those that are not as `before`.
+/// Formats the registers of a card as an inline TOML table: all of them, or those that differ from
+/// `previous`.
 fn table(shown: &[ShownValue], values: &[String], before: Option<&[String]>) -> String {
     let mut all = Vec::new();
     for (nth, (shown, value)) in shown.iter().zip(values).enumerate() {
@@ -404,7 +409,7 @@ fn table(shown: &[ShownValue], values: &[String], before: Option<&[String]>) -> 
     format!("{{ {} }}", all.join(", "))
 }
 
-/// A name in TOML, in quotes if it needs them.
+/// Formats a TOML key, in quotes if it needs them.
 fn key(name: &str) -> String {
     let is_plain = name
         .bytes()
@@ -415,12 +420,12 @@ fn key(name: &str) -> String {
     quoted(name)
 }
 
-/// A text in quotes. TOML has the escape sequences of JSON.
+/// Quotes a string for TOML, which accepts the escape sequences that `serde_json` writes.
 pub fn quoted(text: &str) -> String {
     serde_json::to_string(text).expect("a text can be written as JSON")
 }
 
-/// A plain text as Markdown.
+/// Escapes the characters that have a meaning in Markdown.
 fn escaped(text: &str) -> String {
     let mut markdown = String::new();
 

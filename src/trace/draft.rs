@@ -1,4 +1,4 @@
-//! Writes a first `trace.toml`, from which authors go on.
+//! Generates an initial `trace.toml` for authors to edit.
 
 use crate::trace::deck::quoted;
 use crate::trace::guess::Path;
@@ -6,7 +6,8 @@ use crate::trace::names::as_words;
 use crate::trace::plan::{Plan, action_name};
 use std::collections::BTreeSet;
 
-/// A file in which every guess is a comment. An author changes what is wrong.
+/// Returns a `trace.toml` with every guess as a comment, so that it has no effect until the author
+/// edits it.
 pub fn draft(plan: &Plan) -> String {
     let mut text = "# How `synod trace` tells this trace. Everything below is a guess: remove the \
                     first `#` of a line to change it.\n\n"

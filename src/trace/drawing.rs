@@ -1,13 +1,12 @@
-//! Turns a picture that a model draws of itself into the words in it. Such a picture is a text in
-//! SVG.
+//! Extracts the text from SVG strings, in which some models draw their own state.
 
-/// The elements with which a picture can begin.
+/// The elements that mark a string as SVG if it begins with one of them.
 const ELEMENTS: [&str; 12] = [
     "svg", "g", "rect", "circle", "ellipse", "line", "path", "polygon", "polyline", "text",
     "image", "defs",
 ];
 
-/// The words in a text, if it is a picture.
+/// Returns the text content of `text`, or `None` if it is not SVG.
 pub fn words(text: &str) -> Option<String> {
     let inside = text.trim().strip_prefix('<')?;
     let element = inside

@@ -1,7 +1,8 @@
-//! Guesses what a trace is about: who acts, what they hold, who is down, and where messages are.
+//! Guesses what a trace is about: who the actors are, what they hold, who is down, and where the
+//! messages are.
 //!
-//! Models of distributed systems keep what each actor holds in functions over a common set. So the
-//! actors are the set over which most functions are defined. What never changes is not shown.
+//! Models of distributed systems keep per-actor state in functions over a common set. So the actors
+//! are the domain that most functions share. Values that never change are not shown.
 
 use crate::trace::message;
 use crate::trace::names::words_of;
@@ -10,26 +11,26 @@ use crate::trace::written::State;
 use std::borrow::{Borrow, Cow};
 use std::collections::BTreeSet;
 
-/// The way to a value: a variable, and fields and places inside it.
+/// The path to a value: a variable, followed by the fields and keys inside it.
 pub type Path = Vec<String>;
 
-/// A value with more characters is shown by its parts.
+/// A value with more characters is split into its parts.
 const LONG: usize = 24;
 /// Words in the names of variables that only count something.
 const COUNTERS: [&str; 3] = ["counter", "count", "index"];
-/// Words for numbers that only order what happens.
+/// Words in the names of logical clocks.
 const CLOCKS: [&str; 7] = ["ballot", "clock", "epoch", "round", "seq", "term", "view"];
-/// How deep in records we look for functions.
+/// How many levels of records are searched for functions.
 const DEPTH_MAX: usize = 3;
 
 /// The words in names of variables that say who is up, and who is down.
 const UP: [&str; 5] = ["up", "alive", "online", "running", "live"];
 const DOWN: [&str; 6] = ["down", "crashed", "dead", "failed", "offline", "stopped"];
 
-/// The set over which most functions are defined. Functions that look like records or sequences
-/// count less, because they may be just that. Empty if there are no functions.
+/// Returns the domain that most functions share, or an empty list if there is none. Records and
+/// sequences count less, because they need not be meant as functions.
 pub fn actors(states: &[State]) -> Vec<String> {
-    // Each set with its weight, and the number of functions over it.
+    // Each domain with its total weight, and the number of functions over it.
     let mut found: Vec<(Vec<String>, usize, usize)> = Vec::new();
 
     for (name, value) in states[0].own() {
@@ -64,8 +65,8 @@ pub fn actors(states: &[State]) -> Vec<String> {
         });
     }
 
-    // A single record or sequence is no function over actors. Of several sets with the same weight,
-    // the first one counts.
+    // A single record or sequence has a weight of 1, which is not enough evidence. Of several
+    // domains with the same weight, the first one wins.
     let mut best: Option<(Vec<String>, usize)> = None;
 
     for (domain, weight, count) in found {
@@ -78,7 +79,7 @@ pub fn actors(states: &[State]) -> Vec<String> {
     best.map(|(domain, _)| domain).unwrap_or_default()
 }
 
-/// The field of a record at the end of a path.
+/// Follows a path through records only.
 fn field<'v>(value: &'v Value, path: &[String]) -> Option<&'v Value> {
     let Some((first, rest)) = path.split_first() else {
         return Some(value);
@@ -92,7 +93,8 @@ fn field<'v>(value: &'v Value, path: &[String]) -> Option<&'v Value> {
     field(inner, rest)
 }
 
-/// Visits everything in a value that may be a function, down to a depth.
+/// Calls `visit` with a value and the fields of its nested records, down to `depth`. Any of them
+/// may be a function.
 fn functions(value: &Value, depth: usize, visit: &mut dyn FnMut(&[String], &Value)) {
     fn inside(
         value: &Value,
@@ -114,7 +116,8 @@ fn functions(value: &Value, depth: usize, visit: &mut dyn FnMut(&[String], &Valu
     inside(value, &mut Vec::new(), depth, visit);
 }
 
-/// What an actor holds at the end of a path on which there is a function over the actors.
+/// Returns the value of `actor` at a path that passes through a function over `domain`. The actor's
+/// key is not part of the path.
 pub fn own(state: &State, path: &[String], domain: &[String], actor: &str) -> Option<Value> {
     fn inside(value: &Value, path: &[String], domain: &[String], actor: &str) -> Option<Value> {
         if value.is_over(domain) {
@@ -126,7 +129,7 @@ pub fn own(state: &State, path: &[String], domain: &[String], actor: &str) -> Op
     inside(state.get(path.first()?)?, &path[1..], domain, actor)
 }
 
-/// What stands at the end of a path for everybody.
+/// Returns the value at a path that does not depend on an actor.
 pub fn shared(state: &State, path: &[String]) -> Option<Value> {
     state.get(path.first()?)?.within(&path[1..])
 }
@@ -134,15 +137,15 @@ pub fn shared(state: &State, path: &[String]) -> Option<Value> {
 /// The paths to everything that a picture could show.
 #[derive(Debug, Default)]
 pub struct Paths {
-    /// Those to what each actor holds.
+    /// The paths to values that each actor has.
     pub own: Vec<Path>,
-    /// Those to what all share.
+    /// The paths to global values.
     pub shared: Vec<Path>,
-    /// Those to messages.
+    /// The paths to collections of messages.
     pub messages: Vec<Path>,
 }
 
-/// Finds all paths.
+/// Finds and classifies the paths to all values of the model.
 pub fn paths(states: &[State], domain: &[String]) -> Paths {
     let mut paths = Paths::default();
     for (name, _) in states[0].own() {
@@ -152,7 +155,7 @@ pub fn paths(states: &[State], domain: &[String]) -> Paths {
     paths
 }
 
-/// Adds the paths that begin with this one, on which the states have these values.
+/// Classifies `path`, or the paths below it, given its value in each state.
 fn explore(path: Path, values: &[&Value], domain: &[String], paths: &mut Paths) {
     let mut all = values.iter();
     if all.any(|value| !message::all(value, domain).is_empty()) {
@@ -192,7 +195,8 @@ fn is_record(value: &impl Borrow<Value>) -> bool {
     matches!(value.borrow(), Value::Record(_))
 }
 
-/// The path itself, or those to the parts of its values if they are records or too long.
+/// Returns the paths to the parts of `values` if they are records or too long to display; otherwise
+/// `path` itself.
 fn parts(path: Path, values: &[impl Borrow<Value>]) -> Vec<Path> {
     let values: Vec<&Value> = values.iter().map(Borrow::borrow).collect();
 
@@ -230,9 +234,9 @@ fn parts(path: Path, values: &[impl Borrow<Value>]) -> Vec<Path> {
     paths
 }
 
-/// How much a value tells. The mistake is where something has just changed, or where actors do not
-/// agree: `opinions` is the number of different values at the end. Counters are there for the model
-/// checker, and clocks only order what happens.
+/// Scores how informative a value is, given its history. A bug tends to be where something has just
+/// changed, or where actors disagree: `n_distinct` is the number of different values at the end.
+/// Counters exist for the model checker, and clocks only order events, so both rank lower.
 fn worth<T: PartialEq>(path: &[String], values: &[T], opinions: usize) -> usize {
     let changes = values.windows(2).filter(|two| two[0] != two[1]).count();
     let is_new = values.len() > 1 && values[values.len() - 2] != values[values.len() - 1];
@@ -248,7 +252,7 @@ fn worth<T: PartialEq>(path: &[String], values: &[T], opinions: usize) -> usize 
     }
 }
 
-/// The paths to what is worth showing of each actor.
+/// Chooses the per-actor values to show.
 pub fn telling_own(paths: &[Path], states: &[State], domain: &[String]) -> Vec<Path> {
     // More would be too much to take in at once.
     let most = match domain.len() {
@@ -273,8 +277,9 @@ pub fn telling_own(paths: &[Path], states: &[State], domain: &[String]) -> Vec<P
     })
 }
 
-/// The paths to what is worth showing of what all share: one, if there are also actors. It has to
-/// name an actor, or be part of the last step. What changes with every step is the step itself.
+/// Chooses the shared values to show: up to six without actors, and otherwise at most one. That one
+/// has to name an actor, or change in the last step. A value that changes in every step only
+/// describes the step itself.
 pub fn telling_shared(paths: &[Path], states: &[State], domain: &[String]) -> Vec<Path> {
     if domain.is_empty() {
         return best(paths, 6, |path| {
@@ -301,14 +306,14 @@ pub fn telling_shared(paths: &[Path], states: &[State], domain: &[String]) -> Ve
     })
 }
 
-/// Whether a value is the name of an actor. A number may be anything.
+/// Returns whether a value is the name of an actor. Numbers do not count: they may mean anything.
 fn is_actor(value: &Value, domain: &[String]) -> bool {
     value.atom().is_some_and(|name| {
         domain.iter().any(|actor| actor == name) && name.parse::<i64>().is_err()
     })
 }
 
-/// Whether each value is the number before it, or the next one.
+/// Returns whether the values are numbers that never decrease, and increase by at most 1.
 fn is_counter(values: &[Option<Value>]) -> bool {
     let number = |value: &Option<Value>| value.as_ref()?.atom()?.parse::<i64>().ok();
     values.windows(2).all(|two| {
@@ -317,7 +322,7 @@ fn is_counter(values: &[Option<Value>]) -> bool {
     })
 }
 
-/// The most worthy paths, or the first ones if nothing changes.
+/// Returns the highest-scoring paths, or the first ones if all score 0.
 fn best(paths: &[Path], most: usize, worth: impl Fn(&Path) -> usize) -> Vec<Path> {
     let all = worthy(paths, most, worth);
     if !all.is_empty() {
@@ -326,7 +331,7 @@ fn best(paths: &[Path], most: usize, worth: impl Fn(&Path) -> usize) -> Vec<Path
     paths.iter().take(most).cloned().collect()
 }
 
-/// The most worthy paths, in their order.
+/// Returns the highest-scoring paths in their original order, without those that score 0.
 fn worthy(paths: &[Path], most: usize, worth: impl Fn(&Path) -> usize) -> Vec<Path> {
     let mut all: Vec<(usize, usize)> = paths.iter().map(worth).zip(0..).collect();
     all.retain(|(worth, _)| *worth > 0);
@@ -337,7 +342,8 @@ fn worthy(paths: &[Path], most: usize, worth: impl Fn(&Path) -> usize) -> Vec<Pa
     all.into_iter().map(|(_, nth)| paths[nth].clone()).collect()
 }
 
-/// Whether the name at the end of a path says that somebody is up (`true`) or down (`false`).
+/// Returns whether the last name in a path means "up" (`true`) or "down" (`false`), or `None` for
+/// neither.
 pub fn says_up(path: &[String]) -> Option<bool> {
     let words = words_of(path.last()?);
     let is_one = |all: &[&str]| words.iter().any(|word| all.contains(&word.as_str()));
@@ -347,8 +353,8 @@ pub fn says_up(path: &[String]) -> Option<bool> {
     is_one(&UP).then_some(true)
 }
 
-/// The path to who is up or down: truth values of the actors, or a set of them. The shortest name
-/// is the best: `crashed` rather than `newlyCrashed`.
+/// Guesses the path that says who is up or down: a boolean per actor, or a set of actors. The
+/// shortest name wins: `crashed` rather than `newlyCrashed`.
 pub fn down(paths: &Paths, states: &[State], domain: &[String]) -> Option<Path> {
     let own = paths
         .own
@@ -365,13 +371,13 @@ pub fn down(paths: &Paths, states: &[State], domain: &[String]) -> Option<Path> 
         .cloned()
 }
 
-/// Whether each actor holds a truth value at the end of a path.
+/// Returns whether each actor has a boolean at `path`.
 fn are_truths(state: &State, path: &Path, domain: &[String]) -> bool {
     let mut held = domain.iter().map(|actor| own(state, path, domain, actor));
     held.all(|value| value.is_some_and(|value| value.holds().is_some()))
 }
 
-/// Whether there is a set of actors at the end of a path.
+/// Returns whether the value at `path` is a set of actors.
 fn is_subset(state: &State, path: &Path, domain: &[String]) -> bool {
     let Some(Value::Set(items)) = shared(state, path) else {
         return false;
@@ -380,7 +386,8 @@ fn is_subset(state: &State, path: &Path, domain: &[String]) -> bool {
     names.all(|name| name.is_some_and(|name| domain.iter().any(|actor| actor == name)))
 }
 
-/// A role for actors with these names: `node1` is a node, and `p1` probably a process.
+/// Guesses a role name from the names of the actors: `node1` is a node, and `p1` probably a
+/// process.
 pub fn role(actors: &[String]) -> String {
     let stems: BTreeSet<String> = actors
         .iter()

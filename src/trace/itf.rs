@@ -1,14 +1,15 @@
-//! Turns values of the Informal Trace Format, which are records with special fields, into plain
-//! values. See <https://apalache-mc.org/docs/adr/015adr-trace.html>.
+//! Decodes values of the Informal Trace Format (ITF), which are records with special fields. See
+//! <https://apalache-mc.org/docs/adr/015adr-trace.html>.
 
 use crate::trace::drawing;
 use crate::trace::parse::{set, tagged};
 use crate::trace::value::Value;
 
-/// What Apalache and Quint write for a tag without a value.
+/// The value that Apalache and Quint write for a variant without a payload.
 const UNIT: &str = "U_OF_UNIT";
 
-/// The plain value.
+/// Decodes the ITF encodings in a value, at any depth. Other values pass through, except that SVG
+/// strings are reduced to their text.
 pub fn plain(value: Value) -> Value {
     let all = |items: Vec<Value>| items.into_iter().map(plain).collect();
     match value {
@@ -30,7 +31,7 @@ pub fn plain(value: Value) -> Value {
     }
 }
 
-/// The name of a member of a set without its type, which Apalache adds: `c1` for `c1_OF_PERSON`.
+/// Removes the type that Apalache appends to a name: `c1_OF_PERSON` becomes `c1`.
 fn without_type(name: String) -> String {
     match name.rsplit_once("_OF_") {
         Some((short, kind)) if name != UNIT && !short.is_empty() && is_type(kind) => {
@@ -40,7 +41,7 @@ fn without_type(name: String) -> String {
     }
 }
 
-/// Whether this is how types are called.
+/// Returns whether `name` has the form of an uninterpreted type, such as `PERSON`.
 fn is_type(name: &str) -> bool {
     name.starts_with(|first: char| first.is_ascii_uppercase())
         && name
@@ -48,7 +49,7 @@ fn is_type(name: &str) -> bool {
             .all(|letter| matches!(letter, 'A'..='Z' | '0'..='9' | '_'))
 }
 
-/// The value that a record stands for, if one of its fields says so.
+/// Decodes a record, whose field names may mark it as a number, tuple, set, map or variant.
 fn record(mut fields: Vec<(String, Value)>) -> Value {
     let names: Vec<&str> = fields.iter().map(|(name, _)| name.as_str()).collect();
 
@@ -77,7 +78,7 @@ fn record(mut fields: Vec<(String, Value)>) -> Value {
     }
 }
 
-/// A function, which is written as a list of pairs.
+/// Decodes a `#map`, which is a list of key-value pairs.
 fn map(pairs: Value) -> Value {
     let Value::List(pairs) = pairs else {
         return plain(pairs);

@@ -1,4 +1,4 @@
-//! Finds the states in a trace that is written in JSON, by Apalache and Quint (ITF) or by TLC.
+//! Locates the states in a JSON trace: ITF from Apalache and Quint, or TLC's own format.
 
 use crate::diagnostic::Source;
 use crate::trace::apalache;
@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// Where a trace in JSON begins, if there is one. Something else may stand above it.
+/// Returns the offset at which a JSON trace begins. Other output may precede it.
 pub fn start(text: &str) -> Option<usize> {
     if text.trim_start().starts_with(['{', '[']) {
         return Some(0);
@@ -17,7 +17,7 @@ pub fn start(text: &str) -> Option<usize> {
     text.find("\n{").map(|before| before + 1)
 }
 
-/// Reads the trace that begins at `at`.
+/// Parses the JSON trace that begins at `offset`.
 pub fn read(source: &Arc<Source>, at: usize) -> Result<Written, Unexpected> {
     let mut parser = Parser::new(&source.text, at);
     let mut trace = Trace {
@@ -48,6 +48,7 @@ pub fn read(source: &Arc<Source>, at: usize) -> Result<Written, Unexpected> {
     Ok(written)
 }
 
+/// The part of a JSON trace that has been parsed so far.
 struct Trace {
     written: Written,
     names: Names,
@@ -56,7 +57,7 @@ struct Trace {
 }
 
 impl Trace {
-    /// Reads the whole trace.
+    /// Parses the top-level object, or the counterexample nested in it.
     fn parts(&mut self, parser: &mut Parser<'_>) -> Result<(), Unexpected> {
         parser.expect("{")?;
         parser.each("}", |parser| {
@@ -66,11 +67,12 @@ impl Trace {
         })
     }
 
-    /// Reads a part of the whole trace. Others than these do not matter.
+    /// Parses the value of the field `name`. Unknown fields are skipped.
     fn part(&mut self, name: &str, parser: &mut Parser<'_>) -> Result<(), Unexpected> {
         match name {
+            // ITF numbers states from 0, and TLC from 1.
             "states" if parser.takes("[") => self.states(parser, 0)?,
-            // TLC writes both of these, in newer versions as parts of a counterexample.
+            // TLC writes `state` and `action`; newer versions nest them in `counterexample`.
             "counterexample" if parser.sees("{") => self.parts(parser)?,
             "state" if parser.takes("[") => self.states(parser, 1)?,
             "action" if parser.takes("[") => {
@@ -99,8 +101,8 @@ impl Trace {
         Ok(())
     }
 
-    /// Reads a list of states whose opening bracket has been read. They are counted from `first`,
-    /// unless each stands beside its number.
+    /// Parses a list of states after its opening bracket. They are numbered from `first_number`,
+    /// unless each is a pair `[number, state]`.
     fn states(&mut self, parser: &mut Parser<'_>, first: usize) -> Result<(), Unexpected> {
         parser.each("]", |parser| {
             let is_numbered = parser.takes("[");
@@ -126,7 +128,8 @@ impl Trace {
         })
     }
 
-    /// Reads a step of TLC: a state, the action, and the next state.
+    /// Parses one of TLC's transitions, `[state, action, next state]`. One that does not lead
+    /// forward tells how the trace ends.
     fn action(&mut self, parser: &mut Parser<'_>) -> Result<(), Unexpected> {
         parser.expect("[")?;
         let from = beside_state(parser)?;
@@ -144,7 +147,7 @@ impl Trace {
     }
 }
 
-/// Goes past a state with its number, and returns the number.
+/// Skips a pair `[number, state]`, and returns the number.
 fn beside_state(parser: &mut Parser<'_>) -> Result<usize, Unexpected> {
     parser.expect("[")?;
     let number = number(parser)?;
@@ -153,7 +156,7 @@ fn beside_state(parser: &mut Parser<'_>) -> Result<usize, Unexpected> {
     Ok(number)
 }
 
-/// Reads the number of a state, and the comma after it.
+/// Parses the number of a state, and the comma after it.
 fn number(parser: &mut Parser<'_>) -> Result<usize, Unexpected> {
     let value = parser.value()?;
     let number = value.atom().and_then(|number| number.parse().ok());

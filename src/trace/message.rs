@@ -1,9 +1,9 @@
-//! Finds the messages in a value: records that say who has sent them.
+//! Finds the messages in a value: records with a field that names a sender.
 
 use crate::trace::names::without_control;
 use crate::trace::value::Value;
 
-/// The names of the fields that say who has sent a message, and to whom.
+/// The usual names of the fields for the sender and the receiver.
 const FROM: [&str; 6] = ["from", "src", "source", "sender", "msource", "mfrom"];
 const TO: [&str; 8] = [
     "to",
@@ -17,7 +17,7 @@ const TO: [&str; 8] = [
 ];
 /// The names of the field that says what kind of message it is.
 const KIND: [&str; 5] = ["type", "mtype", "kind", "msg", "name"];
-/// The maximum number of characters in the text of a message, and in a picture.
+/// The maximum number of characters of a message in a sentence, and in a picture.
 const TEXT_MAX: usize = 40;
 const DRAWN_MAX: usize = 16;
 
@@ -28,14 +28,14 @@ pub struct Message {
     pub from: String,
     /// The receivers; all others if there are none.
     pub to: Vec<String>,
-    /// What it says, in short.
+    /// A short summary of its contents.
     pub text: String,
-    /// Everything in it, by which messages with the same text differ.
+    /// Its complete value, which distinguishes messages with the same summary.
     pub whole: String,
 }
 
-/// The messages in a value: in a set or a sequence, in the domain of a bag, or in a queue for each
-/// receiver or for each pair of actors.
+/// Returns the messages in a value: in a set or a sequence, in the domain of a bag, or in a queue
+/// per receiver or per pair of actors.
 pub fn all(value: &Value, actors: &[String]) -> Vec<Message> {
     match value {
         Value::Set(items) | Value::List(items) => items
@@ -50,13 +50,14 @@ pub fn all(value: &Value, actors: &[String]) -> Vec<Message> {
     }
 }
 
-/// The messages in a pair of a function: the key of a bag, or the queue of a receiver or of a
-/// channel.
+/// Returns the messages in one entry of a function: the key of a bag, or the queue of a receiver or
+/// of a channel.
 fn in_function(key: &Value, value: &Value, actors: &[String]) -> Vec<Message> {
     let is_actor = |value: &Value| value.atom().is_some_and(|name| is_one(actors, name));
     let queue = value.items().unwrap_or_default().iter();
 
     match key {
+        // A bag maps each message to its number of copies, which may have dropped to 0.
         Value::Record(_) | Value::Tagged(..) if value.atom() != Some("0") => {
             message(key, actors, None).into_iter().collect()
         }
@@ -79,7 +80,7 @@ fn is_one(actors: &[String], name: &str) -> bool {
     actors.iter().any(|actor| actor == name)
 }
 
-/// The first field that has one of these names.
+/// Returns the value of the first field that has one of these names.
 fn named<'v>(fields: &'v [(String, Value)], names: &[&str]) -> Option<&'v Value> {
     let (_, value) = fields
         .iter()
@@ -87,7 +88,7 @@ fn named<'v>(fields: &'v [(String, Value)], names: &[&str]) -> Option<&'v Value>
     Some(value)
 }
 
-/// Reads a record with a sender as a message. `to` is the receiver if the record does not say it.
+/// Interprets a record with a sender as a message. `to` is the receiver if the record names none.
 fn message(item: &Value, actors: &[String], to: Option<&str>) -> Option<Message> {
     let (tag, item) = match item {
         Value::Tagged(tag, inner) => (Some(tag.clone()), &**inner),
@@ -113,7 +114,7 @@ fn message(item: &Value, actors: &[String], to: Option<&str>) -> Option<Message>
         return None;
     }
 
-    // That it is a message is plain to see.
+    // Readers can see that it is a message, so these words only waste space.
     let kind = tag.or_else(|| named(fields, &KIND).map(Value::in_short));
     let kind = kind.map(|kind| kind.replace("Message", "").replace("Msg", ""));
     let is_known = |name: &str| FROM.contains(&name) || TO.contains(&name) || KIND.contains(&name);
@@ -138,7 +139,7 @@ fn message(item: &Value, actors: &[String], to: Option<&str>) -> Option<Message>
 }
 
 impl Message {
-    /// What it says, as short as a picture needs it.
+    /// Returns the text, shortened for a picture.
     pub fn drawn(&self) -> String {
         shortened_to(DRAWN_MAX, &self.text)
     }

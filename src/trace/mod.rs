@@ -1,8 +1,8 @@
-//! Turns a trace that another tool has found into a deck that tells it.
+//! Turns a trace from another tool into a deck that narrates it.
 //!
-//! TLC, Apalache and Quint write a counterexample as a list of states. [`read`] finds the states,
-//! [`guess`] and [`settings`] say what matters in them, [`moment`] picks it out, [`say`] puts the
-//! differences into words, and [`deck`] writes slides and pictures.
+//! TLC, Apalache and Quint write a counterexample as a list of states. [`read`] locates the states,
+//! [`guess`] and [`settings`] decide what matters in them, [`snapshot`] extracts that, [`narrate`]
+//! puts the differences into words, and [`deck`] writes slides and scenes.
 
 mod apalache;
 pub mod deck;
@@ -33,24 +33,25 @@ use crate::trace::settings::Settings;
 use crate::trace::written::{State, Written};
 use std::collections::BTreeMap;
 
-/// The maximum number of slides that tell steps. Of a longer trace, the first state and the last
-/// ones are told, because that is where it goes wrong.
+/// The maximum number of slides for steps. Of a longer trace, the deck shows the first state and
+/// the last ones, because that is where it goes wrong.
 const SLIDES_MAX: usize = 30;
-/// The number of states that are read for them. Some may look alike.
+/// The maximum number of states that are parsed. It exceeds [`SLIDES_MAX`] because states that look
+/// alike share a slide.
 const STATES_MAX: usize = 120;
 
-/// A deck, and the guesses that it is based on.
+/// A generated deck, and the guesses that it is based on.
 pub struct Deck {
     /// The files of the folder `content`.
     pub files: BTreeMap<String, Vec<u8>>,
-    /// The number of states in the trace, and of those that are told.
+    /// The number of states in the trace, and the number that the deck shows.
     pub states: (usize, usize),
     /// What the deck shows, and how.
     pub plan: Plan,
 }
 
-/// Makes a deck from a trace. `name` is what the trace is called if nothing better is known. Adds
-/// mistakes to `diagnostics`; returns `None` if there is one.
+/// Generates a deck from a trace. `name` names the trace where nothing better is known. Adds errors
+/// to `diagnostics`; returns `None` if there is one.
 pub fn deck(
     written: &Written,
     settings: &Settings,
@@ -71,7 +72,8 @@ pub fn deck(
     moments.truncate(SLIDES_MAX);
     let last = written.states[written.states.len() - 1].number;
 
-    // A run whose end is not told shows nothing wrong.
+    // If the deck stops before the last state, it shows nothing wrong, and must not claim
+    // otherwise.
     let is_whole = moments.last().is_some_and(|it| it.numbers.1 == last);
     let (end, verdict) = if is_whole {
         (written.end, &written.verdict)
@@ -99,7 +101,8 @@ pub fn deck(
     })
 }
 
-/// Reads the states that may be told: the first one and the last ones, or those from a number on.
+/// Parses the states that the deck may show: those from the number `from` on, or else the first one
+/// and the last ones.
 fn told(
     written: &Written,
     from: Option<usize>,
@@ -113,6 +116,7 @@ fn told(
             .position(|state| state.number >= from)
             .unwrap_or(0)
     } else {
+        // One of the slots is taken by the initial state.
         (all + 1).saturating_sub(STATES_MAX)
     };
     let begins = (from.is_none() && first > 0).then_some(0);
@@ -120,6 +124,7 @@ fn told(
     let mut states: Vec<State> = Vec::new();
 
     for nth in begins.into_iter().chain((first..all).take(STATES_MAX)) {
+        // Values can be shared only with the direct predecessor, so not across the gap.
         let before = states.last().filter(|_| nth > 0 && nth != first);
         match written.state(nth, before) {
             Ok(state) => states.push(state),

@@ -1,4 +1,4 @@
-//! Turns states into what a picture shows, and joins those between which it does not change.
+//! Reduces states to what a picture shows, and merges consecutive states that look the same.
 
 use crate::trace::guess;
 use crate::trace::message::{self, Message};
@@ -7,21 +7,21 @@ use crate::trace::plan::Plan;
 use crate::trace::value::Value;
 use crate::trace::written::State;
 
-/// The maximum number of characters of the values that can be read beside a picture.
+/// The approximate maximum length of the details beside a picture.
 const DETAILS_MAX: usize = 1_500;
 
-/// What a picture shows.
+/// The contents of one picture, which stands for one or more consecutive states.
 #[derive(Clone, Debug)]
 pub struct Moment {
     /// The numbers of the first and the last state that look like this.
     pub numbers: (usize, usize),
     /// The name of the action that led here, if it says what happens.
     pub action: Option<String>,
-    /// What each actor holds.
+    /// The displayed values of each actor.
     pub own: Vec<Vec<String>>,
-    /// What all share.
+    /// The displayed global values.
     pub shared: Vec<String>,
-    /// Who is down.
+    /// Whether each actor is down.
     pub down: Vec<bool>,
     /// The messages that exist in the first of these states.
     pub messages: Vec<Message>,
@@ -33,14 +33,15 @@ pub struct Moment {
     pub details: String,
 }
 
-/// The moments of these states.
+/// Returns the snapshots of these states.
 pub fn moments(plan: &Plan, states: &[State]) -> Vec<Moment> {
     let mut moments: Vec<Moment> = Vec::new();
     for (nth, state) in states.iter().enumerate() {
         let before = nth.checked_sub(1).map(|before| &states[before]);
         let mut next = moment(plan, state, before);
         if let Some(last) = moments.last() {
-            // In the order of sending.
+            // Sets have no order, so restore the order of sending: old messages first, and new ones
+            // last.
             next.messages.sort_by_key(|message| {
                 let place = last.left.iter().position(|it| it == message);
                 place.unwrap_or(usize::MAX)
@@ -60,8 +61,8 @@ pub fn moments(plan: &Plan, states: &[State]) -> Vec<Moment> {
 }
 
 impl Moment {
-    /// Whether nothing that a reader could notice has happened since `before`. That a message to
-    /// everybody is gone cannot be noticed.
+    /// Returns whether nothing that a reader could notice has happened since `previous`. The
+    /// disappearance of a broadcast is not noticeable.
     fn looks_like(&self, before: &Moment) -> bool {
         let has_left = |it: &Message| it.to.is_empty() || self.messages.contains(it);
         let are_old = self.messages.iter().all(|it| before.left.contains(it));
@@ -132,6 +133,8 @@ fn moment(plan: &Plan, state: &State, before: Option<&State>) -> Moment {
 
 fn is_down(plan: &Plan, state: &State, actor: &str) -> bool {
     let Some(path) = &plan.down else { return false };
+    // The value is either a boolean per actor or a set of actors. If its name does not tell, it
+    // means "down".
     let says_up = guess::says_up(path).unwrap_or(false);
     if let Some(holds) = guess::own(state, path, &plan.domain, actor).and_then(|it| it.holds()) {
         return holds != says_up;

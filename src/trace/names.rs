@@ -1,6 +1,6 @@
 //! Turns names from a model into words: `CanTakeCheckpoint` into `can take checkpoint`.
 
-/// The words in a name, in small letters.
+/// Splits a camel-case or snake-case name into lower-case words.
 pub fn words_of(name: &str) -> Vec<String> {
     let mut words = vec![String::new()];
     let mut before = ' ';
@@ -22,12 +22,12 @@ pub fn words_of(name: &str) -> Vec<String> {
     words
 }
 
-/// A name as words.
+/// Returns a name as lower-case words with spaces between them.
 pub fn as_words(name: &str) -> String {
     words_of(name).join(" ")
 }
 
-/// A text whose first letter is a capital.
+/// Returns `text` with its first letter in upper case.
 pub fn capitalized(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().map_or(String::new(), |first| {
@@ -35,12 +35,12 @@ pub fn capitalized(text: &str) -> String {
     })
 }
 
-/// A text with spaces in place of control characters, which a deck cannot contain.
+/// Replaces control characters, which a deck cannot contain, with spaces.
 pub fn without_control(text: &str) -> String {
     text.replace(char::is_control, " ")
 }
 
-/// `a`, `a and b`, or `a, b and c`.
+/// Joins items as `a`, `a and b`, or `a, b and c`.
 pub fn listed(all: &[String]) -> String {
     match all {
         [] => String::new(),

@@ -1,54 +1,54 @@
-//! Turns written values into values. TLC, Quint and JSON write them so much alike that one parser
-//! reads them all, and every mistake has a place. It can also go past a value without keeping it,
-//! so that a long trace needs little memory.
+//! Parses the values in traces. The syntaxes of TLC, Quint and JSON are so similar that one parser
+//! handles them all, with a range for every error. It can also skip a value without building it, so
+//! that a long trace needs little memory.
 
 use crate::trace::value::Value;
 use std::ops::Range;
 
-/// How deeply values may be nested.
+/// The maximum nesting depth, which keeps the recursive parser from overflowing the stack.
 const DEPTH_MAX: usize = 100;
 
-/// Of a longer sequence, only the last entries are kept: new ones are there, and a picture has room
-/// for a few.
+/// How many entries of a long sequence are kept at least. Earlier ones are dropped: new entries are
+/// at the end, and a picture has room for only a few.
 const ENTRIES_MAX: usize = 1_000;
 
-/// Something that is not what should stand there.
+/// A syntax error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unexpected {
-    /// Where it stands.
+    /// The range of the unexpected token.
     pub at: Range<usize>,
-    /// What should.
+    /// The expected token, or a description of it.
     pub expected: &'static str,
 }
 
 impl Unexpected {
-    /// Whether the text ends too early.
+    /// Returns whether the error is caused by a truncated `text`.
     pub fn is_end(&self, text: &str) -> bool {
         let is_open = || !text[self.at.end..].contains('"');
         self.at.start >= text.trim_end().len() || self.expected == TEXT_END && is_open()
     }
 }
 
-/// What should end a text in quotes.
+/// The value of `expected` for an unterminated string.
 const TEXT_END: &str = "a text that ends with `\"`";
 
 type Read<T> = Result<T, Unexpected>;
 
-/// A text, and how far it has been read.
+/// A recursive-descent parser for values.
 pub struct Parser<'a> {
     text: &'a str,
-    /// The position of what comes next, in bytes.
+    /// The byte offset of the next character.
     pub at: usize,
     depth: usize,
 }
 
-/// Reads a text that consists of a single value.
+/// Parses a text that consists of a single value.
 #[cfg(test)]
 pub fn value(text: &str) -> Read<Value> {
     value_at(text, 0..text.len())
 }
 
-/// Reads the value that fills a part of a text.
+/// Parses the value that fills `range` of `text`.
 pub fn value_at(text: &str, range: Range<usize>) -> Read<Value> {
     let mut parser = Parser::new(&text[..range.end], range.start);
     let value = parser.value()?;
@@ -61,7 +61,7 @@ pub fn value_at(text: &str, range: Range<usize>) -> Read<Value> {
 }
 
 impl<'a> Parser<'a> {
-    /// Begins to read a text here.
+    /// Creates a parser that starts at `offset`.
     pub fn new(text: &'a str, at: usize) -> Parser<'a> {
         Parser { text, at, depth: 0 }
     }
@@ -74,20 +74,20 @@ impl<'a> Parser<'a> {
         self.at = self.text.len() - self.rest().trim_start().len();
     }
 
-    /// Whether this sign comes next.
+    /// Skips whitespace, and returns whether `token` is next.
     pub fn sees(&mut self, sign: &str) -> bool {
         self.space();
         self.rest().starts_with(sign)
     }
 
-    /// Goes past this sign if it comes next.
+    /// Consumes `token` if it is next, and returns whether it was.
     pub fn takes(&mut self, sign: &str) -> bool {
         let is_next = self.sees(sign);
         self.at += if is_next { sign.len() } else { 0 };
         is_next
     }
 
-    /// Goes past this sign, which must come next.
+    /// Consumes `token`, or fails if something else is next.
     pub fn expect(&mut self, sign: &'static str) -> Read<()> {
         if self.takes(sign) {
             Ok(())
@@ -96,7 +96,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// What comes next is not what was `expected`.
+    /// Returns an error that points to the next word or character.
     pub fn unexpected<T>(&mut self, expected: &'static str) -> Read<T> {
         self.space();
         let rest = self.rest();
@@ -109,7 +109,7 @@ impl<'a> Parser<'a> {
         })
     }
 
-    /// Reads a value.
+    /// Parses a value.
     pub fn value(&mut self) -> Read<Value> {
         self.space();
         if self.depth == DEPTH_MAX {
@@ -129,7 +129,7 @@ impl<'a> Parser<'a> {
         Ok(value)
     }
 
-    /// A set of TLC, or a record of Quint or JSON.
+    /// Parses `{…}`: a set of TLC, or a record of Quint or JSON.
     fn braces(&mut self) -> Read<Value> {
         self.expect("{")?;
         if self.sees_field(":") {
@@ -139,7 +139,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// A record of TLC, or a list.
+    /// Parses `[…]`: a record of TLC, or a list.
     fn brackets(&mut self) -> Read<Value> {
         self.expect("[")?;
         if self.sees_field("|->") {
@@ -149,7 +149,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// A function of TLC, or a tuple of Quint.
+    /// Parses `(…)`: a function of TLC, or a tuple of Quint.
     fn parentheses(&mut self) -> Read<Value> {
         self.expect("(")?;
         if self.takes(")") {
@@ -177,10 +177,12 @@ impl<'a> Parser<'a> {
         Ok(Value::Map(pairs))
     }
 
+    /// Parses the entries of a sequence up to `closing`, and keeps only the end of a long one.
     fn sequence(&mut self, end: &'static str) -> Read<Value> {
         let mut items = Vec::new();
         self.each(end, |parser| {
             items.push(parser.value()?);
+            // Dropping entries in batches keeps the total cost linear.
             if items.len() > 2 * ENTRIES_MAX {
                 items.drain(..ENTRIES_MAX);
             }
@@ -206,7 +208,8 @@ impl<'a> Parser<'a> {
         Ok(Value::Record(fields))
     }
 
-    /// Reads something again and again, with commas between, up to the `end`.
+    /// Calls `parse_item` for each comma-separated item, and consumes `closing`. Allows a trailing
+    /// comma.
     pub fn each(
         &mut self,
         end: &'static str,
@@ -221,15 +224,16 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    /// Whether the name of a field comes next, with this sign after it.
+    /// Returns whether a field name and `separator` are next, without consuming them.
     fn sees_field(&mut self, sign: &str) -> bool {
         let (at, depth) = (self.at, self.depth);
+        // `a :>` begins a pair of a function, not a field.
         let is_field = self.name().is_ok() && self.takes(sign) && !self.rest().starts_with('>');
         (self.at, self.depth) = (at, depth);
         is_field
     }
 
-    /// The name of a field, with or without quotes.
+    /// Parses a name, with or without quotes.
     pub fn name(&mut self) -> Read<String> {
         self.space();
         if self.rest().starts_with('"') {
@@ -237,7 +241,7 @@ impl<'a> Parser<'a> {
         }
 
         let mut length = 0;
-        // `::` stands between a module and a name, and `:` after a name.
+        // `::` joins a module and a name, but a single `:` ends the name.
         loop {
             let rest = &self.rest()[length..];
             let word = rest.find(|letter| !is_of_word(letter));
@@ -258,7 +262,8 @@ impl<'a> Parser<'a> {
         Ok(name)
     }
 
-    /// A text in quotes. JSON knows more escape sequences than the others.
+    /// Parses a quoted string. Escape sequences are decoded as in JSON, which has the most of them;
+    /// a string that is not valid JSON is taken as it is.
     fn string(&mut self) -> Read<String> {
         let start = self.at;
         let Some(end) = string_end(self.text, start) else {
@@ -275,7 +280,7 @@ impl<'a> Parser<'a> {
         Ok(inner.to_string())
     }
 
-    /// A number, a name, or a name with something in parentheses.
+    /// Parses a number, a name, or one of Quint's constructors, such as `Set(1, 2)`.
     fn word(&mut self) -> Read<Value> {
         let sign = if self.takes("-") { "-" } else { "" };
         let Ok(word) = self.name() else {
@@ -308,7 +313,7 @@ impl<'a> Parser<'a> {
         })
     }
 
-    /// Goes past a value, and returns its place.
+    /// Skips a value by matching brackets, without validating it, and returns its range.
     pub fn skip(&mut self) -> Read<Range<usize>> {
         self.space();
         let start = self.at;
@@ -345,7 +350,7 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// A value with a tag. `Some` only says that there is one.
+/// Returns a tagged value. `Some` is unwrapped, because it tells readers nothing.
 pub fn tagged(tag: String, value: Value) -> Value {
     if tag == "Some" {
         value
@@ -354,7 +359,7 @@ pub fn tagged(tag: String, value: Value) -> Value {
     }
 }
 
-/// A set with these members.
+/// Returns the set of these elements, in canonical order.
 pub fn set(mut items: Vec<Value>) -> Value {
     items.sort();
     Value::Set(items)
@@ -364,7 +369,8 @@ fn is_of_word(letter: char) -> bool {
     letter.is_alphanumeric() || matches!(letter, '_' | '.' | '!' | '#' | '$' | '\'')
 }
 
-/// The position after the text in quotes that begins here.
+/// Returns the offset after the quoted string that begins at `start`, or `None` if it is
+/// unterminated.
 fn string_end(text: &str, start: usize) -> Option<usize> {
     let mut is_escaped = false;
     let length = text.as_bytes()[start + 1..].iter().take_while(|byte| {

@@ -1,12 +1,14 @@
-//! Turns a text that people have passed on into what the tool has printed.
+//! Restores the original output of a tool from a text that was copied through logs, mail or
+//! documents.
 //!
-//! Logs begin each line with a time, e-mails with `>`, and others with its number. Web pages and
-//! word processors put in spaces and quotation marks of their own. Lines stay where they are, so
-//! that messages can point at them.
+//! Logs prefix each line with a time, e-mails with `>`, and listings with its number. Web pages and
+//! word processors insert their own spaces and quotation marks. Line numbers are preserved, so that
+//! errors can point to them.
 
 use std::borrow::Cow;
 
-/// The text as the tool has printed it. A text that is like that already is not copied.
+/// Removes terminal colours, unusual spaces, typographic quotes and line prefixes. A clean text is
+/// not copied.
 pub fn printed(text: &str) -> Cow<'_, str> {
     let mut text = Cow::Borrowed(text);
     if text.contains('\u{1b}') {
@@ -15,12 +17,12 @@ pub fn printed(text: &str) -> Cow<'_, str> {
     if text.contains(is_odd) {
         text = text.split_inclusive('\n').map(with_plain_spaces).collect();
     }
-    // A text that has plain ones, too, means something by these.
+    // If the text also has straight quotes, the typographic ones are part of the data.
     if text.contains(is_quotation_mark) && !text.contains('"') {
         text = text.replace(is_quotation_mark, "\"").into();
     }
 
-    // The first line of a trace shows what stands before all lines.
+    // Whatever precedes the trace on its first line is the prefix of all lines.
     let first = before(&text, state).or_else(|| before(&text, whole_trace));
     let Some(before) = first.filter(|before| !before.trim().is_empty()) else {
         return text;
@@ -33,7 +35,7 @@ pub fn printed(text: &str) -> Cow<'_, str> {
         .into()
 }
 
-/// What stands before the first line of a trace, whose place in its line `begin` finds.
+/// Returns the text before the trace on the first line in which `find_start` finds one.
 fn before(text: &str, begin: fn(&str) -> Option<usize>) -> Option<&str> {
     text.lines().find_map(|line| Some(&line[..begin(line)?]))
 }
@@ -42,16 +44,18 @@ fn is_quotation_mark(letter: char) -> bool {
     matches!(letter, '“' | '”' | '„' | '‟' | '«' | '»')
 }
 
-/// Whether a letter is a space that no tool prints, or cannot be seen at all.
+/// Returns whether a character is invisible or a non-ASCII space. No tool prints those.
 fn is_odd(letter: char) -> bool {
     is_unseen(letter) || letter.is_whitespace() && !letter.is_ascii()
 }
 
+/// Returns whether a character is a zero-width space or joiner, a direction mark, or a byte order
+/// mark.
 fn is_unseen(letter: char) -> bool {
     matches!(letter, '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
 }
 
-/// A line with plain spaces, except in the texts of the model.
+/// Replaces unusual spaces with plain ones and drops invisible characters, except inside strings.
 fn with_plain_spaces(line: &str) -> String {
     let mut is_in_text = false;
     line.chars()
@@ -66,7 +70,7 @@ fn with_plain_spaces(line: &str) -> String {
         .collect()
 }
 
-/// What stands before each line. The numbers in it differ from line to line.
+/// The pattern of a line prefix. Numbers and runs of spaces may differ from line to line.
 struct Prefix(Vec<Part>);
 
 /// A part of a prefix.
@@ -78,7 +82,7 @@ enum Part {
 }
 
 impl Prefix {
-    /// Reads what stands before one of the lines.
+    /// Derives the pattern from the prefix of one line.
     fn of(before: &str) -> Prefix {
         let mut parts = Vec::new();
 
@@ -97,7 +101,8 @@ impl Prefix {
         Prefix(parts)
     }
 
-    /// The line without this prefix. A line that does not have it is the end of the one before.
+    /// Removes the prefix from a line. A line without it continues the previous one, and is
+    /// unchanged.
     fn cut<'l>(&self, line: &'l str) -> &'l str {
         let mut rest = line;
         for part in &self.0 {
@@ -119,7 +124,8 @@ impl Prefix {
     }
 }
 
-/// Where the first line of a state begins to be one: `State 1:`, `[State 1]`, or a mark of TLC.
+/// Returns the offset of a state header in a line: `State 1:`, `[State 1]`, or a message marker of
+/// `tlc -tool`.
 fn state(line: &str) -> Option<usize> {
     if let Some(at) = line.find("@!@!@STARTMSG") {
         return Some(at);
@@ -134,7 +140,8 @@ fn state(line: &str) -> Option<usize> {
     is_state.then_some(at - usize::from(opens))
 }
 
-/// Where a trace begins that is a single value: `{` in JSON, and `<<` where it was copied.
+/// Returns the offset at which a trace that is a single value begins: `{` in JSON, or `<<` for a
+/// sequence of records.
 fn whole_trace(line: &str) -> Option<usize> {
     let line = line.trim_end();
     let opens = |sign: &str| line.ends_with(sign).then(|| line.len() - sign.len());

@@ -1,4 +1,4 @@
-//! Decides how a trace is told: by what its author says, and by guesses about the rest.
+//! Decides what the deck of a trace shows, from the author's settings and guesses about the rest.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, suggest};
 use crate::scene::cast::ACTORS_OF_A_ROLE_MAX;
@@ -13,27 +13,27 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The maximum number of characters in the name or the value of a register.
 pub const TEXT_MAX: usize = 32;
 
-/// The maximum number of characters in the name of an actor, which stands in its badge.
+/// The maximum number of characters in the name of an actor, which has to fit its badge.
 const NAME_MAX: usize = 12;
 
-/// How a trace is told.
+/// Which parts of a trace the deck shows, and under which names.
 #[derive(Debug)]
 pub struct Plan {
-    /// What the actors are.
+    /// The role name of the actors.
     pub role: String,
-    /// The set over which their functions are defined.
+    /// All actors of the model: the domain of its per-actor functions.
     pub domain: Vec<String>,
-    /// Those that the picture shows.
+    /// The actors that the picture shows.
     pub actors: Vec<String>,
-    /// What it shows of each actor.
+    /// The values shown for each actor.
     pub own: Vec<ShownValue>,
-    /// What it shows of everything that all share.
+    /// The global values shown.
     pub shared: Vec<ShownValue>,
-    /// Where it says who is down.
+    /// The path that says who is up or down.
     pub down: Option<Path>,
-    /// Where the messages are.
+    /// The path to the messages.
     pub messages: Option<Path>,
-    /// What readers see instead of some values.
+    /// Display texts that replace some values.
     pub words: BTreeMap<String, String>,
     /// The actions whose names say what happens.
     pub actions: BTreeSet<String>,
@@ -42,13 +42,13 @@ pub struct Plan {
 /// A value that the picture shows.
 #[derive(Debug)]
 pub struct ShownValue {
-    /// Where it is.
+    /// Its path in a state.
     pub path: Path,
-    /// Its name.
+    /// Its display name.
     pub label: String,
 }
 
-/// Makes a plan for these states. Adds mistakes in the settings to `diagnostics`.
+/// Creates the plan for these states. Adds errors in the settings to `diagnostics`.
 pub fn plan(settings: &Settings, states: &[State], diagnostics: &mut Diagnostics) -> Plan {
     let domain = guess::actors(states);
     let paths = guess::paths(states, &domain);
@@ -63,6 +63,7 @@ pub fn plan(settings: &Settings, states: &[State], diagnostics: &mut Diagnostics
         None => paths.messages.first().cloned(),
     };
 
+    // Crashes and messages are drawn, so they are not also shown as values.
     let is_left = |path: &&Path| Some(*path) != down.as_ref() && Some(*path) != messages.as_ref();
     let left = |all: &[Path]| all.iter().filter(is_left).cloned().collect::<Vec<Path>>();
 
@@ -118,8 +119,8 @@ pub fn plan(settings: &Settings, states: &[State], diagnostics: &mut Diagnostics
     plan
 }
 
-/// The actors that the picture shows: those in the settings, or as many as fit, best those that
-/// change.
+/// Chooses the actors to show: those in the settings, or else as many as fit, preferring those
+/// whose state changes.
 fn chosen(
     settings: &Settings,
     domain: &[String],
@@ -154,7 +155,7 @@ fn chosen(
     chosen.into_iter().cloned().collect()
 }
 
-/// Everything that an actor holds.
+/// Returns the value of `actor` in each variable that is a function over the actors.
 fn held(state: &State, domain: &[String], actor: &str) -> Vec<Value> {
     let all = state.own().filter(|(_, value)| value.is_over(domain));
     all.filter_map(|(_, value)| Some(value.at(actor)?.into_owned()))
@@ -165,7 +166,7 @@ fn split(path: &str) -> Path {
     path.split('.').map(str::to_string).collect()
 }
 
-/// The path that an author has written, if it leads anywhere.
+/// Parses a path from the settings. Reports an error if it matches nothing in the trace.
 fn known(path: &Placed<String>, paths: &Paths, diagnostics: &mut Diagnostics) -> Option<Path> {
     let written = split(&path.value);
     let all = paths.own.iter().chain(&paths.shared).chain(&paths.messages);
@@ -176,7 +177,7 @@ fn known(path: &Placed<String>, paths: &Paths, diagnostics: &mut Diagnostics) ->
     is_known.then_some(written)
 }
 
-/// Reports a path that leads nowhere.
+/// Reports a path that matches nothing in the trace.
 fn unknown(path: &Placed<String>, paths: &Paths, diagnostics: &mut Diagnostics) {
     let all: Vec<String> = paths
         .own
@@ -190,14 +191,14 @@ fn unknown(path: &Placed<String>, paths: &Paths, diagnostics: &mut Diagnostics) 
     diagnostics.push(Diagnostic::mistake(path.place.clone(), message).help(remedy));
 }
 
-/// Names these values after the ends of their paths, and if that is not clear, after more of them.
+/// Labels each path with its last component, or with more of them if that is ambiguous.
 fn labelled(paths: Vec<Path>) -> Vec<ShownValue> {
     let last = |path: &Path| path[path.len() - 1].clone();
     let mut labels: Vec<String> = Vec::new();
     for path in &paths {
         let own = last(path);
         let is_clear = paths.iter().filter(|other| last(other) == own).count() == 1;
-        // A place of a function, such as `p1 1`, is no name.
+        // A function key, such as `p1 1`, makes no sense as a label by itself.
         let is_name = own.starts_with(char::is_alphabetic) && !own.contains(' ');
         let count = if is_clear && is_name { 1 } else { 2 };
 
@@ -215,7 +216,8 @@ fn labelled(paths: Vec<Path>) -> Vec<ShownValue> {
         .collect()
 }
 
-/// The actions whose names say what happens. A name that all steps have does not.
+/// Returns the action names that say what happens. Generic names do not, and neither does a name
+/// that all steps share.
 fn telling(states: &[State]) -> BTreeSet<String> {
     let mut actions: BTreeSet<String> = states[1..]
         .iter()
@@ -228,12 +230,12 @@ fn telling(states: &[State]) -> BTreeSet<String> {
     actions
 }
 
-/// The name of an action without the parameters that TLC may tell: `Request(c1, {r1})`.
+/// Removes the parameters that TLC may print after an action: `Request(c1, {r1})`.
 pub fn action_name(action: &str) -> String {
     action.split('(').next().unwrap_or(action).to_string()
 }
 
-/// A text that fits the picture.
+/// Truncates a text to [`TEXT_MAX`] characters, and replaces control characters.
 pub fn shortened(text: &str) -> String {
     let text = without_control(text);
     match text.char_indices().nth(TEXT_MAX) {
@@ -243,7 +245,8 @@ pub fn shortened(text: &str) -> String {
 }
 
 impl Plan {
-    /// The name of an actor for readers. A number alone would look like a value.
+    /// Returns the display name of an actor. A bare number would look like a value, so it gets the
+    /// role's initial.
     pub fn name(&self, actor: &str) -> String {
         let name = self.words.get(actor).map_or(actor, String::as_str);
         let mut letters: Vec<char> = Vec::new();
@@ -262,7 +265,7 @@ impl Plan {
         letters[..5].iter().chain(&['…']).chain(end).collect()
     }
 
-    /// A value as the picture shows it: `none` if it is empty.
+    /// Formats a value for the picture: `none` if it is empty.
     pub fn text(&self, value: &Value) -> String {
         let mut text = match value {
             Value::Set(items) | Value::List(items) => {
@@ -272,7 +275,8 @@ impl Plan {
             value => self.in_short(value),
         };
 
-        // New entries are at the end of a sequence.
+        // New entries are at the end of a sequence, so cut its beginning, if possible between two
+        // entries.
         if matches!(value, Value::List(_)) && text.chars().count() > TEXT_MAX {
             let start = text
                 .char_indices()
@@ -289,7 +293,7 @@ impl Plan {
         }
     }
 
-    /// All its words in a row.
+    /// Returns the display texts of all atoms in a value, separated by spaces.
     fn in_short(&self, value: &Value) -> String {
         let all = |items: &mut dyn Iterator<Item = &Value>| {
             let all: Vec<String> = items.map(|item| self.in_short(item)).collect();
@@ -308,7 +312,8 @@ impl Plan {
         }
     }
 
-    /// What readers see instead of a word: what the author says, or else `yes`, `no` or nothing.
+    /// Returns the display text of an atom: the author's replacement, or else `yes`, `no`, `none`
+    /// or the atom itself.
     fn word(&self, text: &str) -> String {
         if let Some(word) = self.words.get(text) {
             return word.clone();

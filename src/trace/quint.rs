@@ -1,19 +1,19 @@
-//! Finds the states in what `quint run` prints.
+//! Locates the states in the output of `quint run`.
 
 use crate::diagnostic::Source;
 use crate::trace::parse::{Parser, Unexpected};
 use crate::trace::written::{Names, Places, Verdict, Written, WrittenState, short_name};
 use std::sync::Arc;
 
-/// What stands before the number of a state.
+/// The text before the number of a state.
 const HEADER: &str = "[State ";
 
-/// Whether a state begins on one of these lines.
+/// Returns whether a state begins on one of these lines.
 pub fn is_header<'l>(mut lines: impl Iterator<Item = &'l str>) -> bool {
     lines.any(|line| line.trim_start().starts_with(HEADER))
 }
 
-/// Finds the states. If there are several traces, the last one counts.
+/// Parses Quint's output. If it has several traces, the last one counts.
 pub fn read(source: &Arc<Source>) -> Result<Written, Unexpected> {
     let text = &source.text;
     let mut written = Written::new(source);
@@ -49,7 +49,7 @@ pub fn read(source: &Arc<Source>) -> Result<Written, Unexpected> {
     Ok(written)
 }
 
-/// Reads a state from its number on.
+/// Parses the rest of `[State 1] { … }`, starting at the number.
 fn state(parser: &mut Parser<'_>, names: &mut Names) -> Result<Places, Unexpected> {
     parser.name()?;
     parser.expect("]")?;
@@ -57,7 +57,8 @@ fn state(parser: &mut Parser<'_>, names: &mut Names) -> Result<Places, Unexpecte
     fields(parser, names)
 }
 
-/// What Quint says below the last state. Newer versions name what is broken.
+/// Parses the verdict that Quint prints below the last state. Newer versions name the violated
+/// invariant.
 fn verdict(text: &str) -> Verdict {
     let mut words = ["[violation]", "Invariant violated"].iter();
     if !words.any(|words| text.contains(words)) {
@@ -70,7 +71,8 @@ fn verdict(text: &str) -> Verdict {
     Verdict::Broken(names.next_back().map(|name| name.trim().to_string()))
 }
 
-/// The fields of a record whose opening bracket has been read, with the places of their values.
+/// Parses a record after its opening brace, and returns the range of each field's value without
+/// parsing it.
 pub fn fields(parser: &mut Parser<'_>, names: &mut Names) -> Result<Places, Unexpected> {
     let mut fields = Vec::new();
     parser.each("}", |parser| {

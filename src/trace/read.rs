@@ -1,4 +1,4 @@
-//! Turns the text of a trace into its states, whichever tool has written it.
+//! Detects the format of a trace, and locates its states.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::trace::parse::Unexpected;
@@ -8,11 +8,13 @@ use crate::trace::{json, quint, records, tlc};
 use std::borrow::Cow;
 use std::sync::Arc;
 
-/// Turns the bytes of a file into the text that the tool has printed. A long text is not copied.
+/// Decodes a trace file, and removes what logs and mail have added to it. A text that needs neither
+/// is not copied, because traces can be large.
 pub fn source(path: &str, bytes: Vec<u8>) -> Arc<Source> {
     let text = match String::from_utf8(bytes) {
         Ok(text) => text,
-        // PowerShell writes UTF-16. Other letters that cannot be read do no harm here.
+        // PowerShell writes UTF-16. Other invalid bytes do no harm here, so their errors are
+        // dropped.
         Err(error) => {
             let source = Source::read(path, error.as_bytes(), &mut Diagnostics::new());
             source.text.clone()
@@ -26,7 +28,8 @@ pub fn source(path: &str, bytes: Vec<u8>) -> Arc<Source> {
     Source::new(path, changed.unwrap_or(text))
 }
 
-/// Finds the states in the output of TLC or Quint, in a trace in JSON, or in one that was copied.
+/// Locates the states in the output of TLC or Quint, in a JSON trace, or in a sequence of TLA+
+/// records.
 pub fn read(source: &Arc<Source>) -> Result<Written, Box<Diagnostic>> {
     let mut written = find(source).map_err(|unexpected| mistake(source, unexpected))?;
     written.inherit();
@@ -39,12 +42,14 @@ pub fn read(source: &Arc<Source>) -> Result<Written, Box<Diagnostic>> {
     Ok(written)
 }
 
+/// Parses a trace in whichever format it has. The result has no states if there is none.
 fn find(source: &Arc<Source>) -> Result<Written, Unexpected> {
     let text = &source.text;
     if quint::is_header(text.lines()) {
         return quint::read(source);
     }
 
+    // TLC's output goes before the other formats, because its values may look like them.
     let written = tlc::read(source);
     if !written.states.is_empty() {
         return Ok(written);
@@ -59,7 +64,7 @@ fn find(source: &Arc<Source>) -> Result<Written, Unexpected> {
     }
 }
 
-/// Reports a file without any state.
+/// Returns the error for a file without any state.
 fn no_trace(source: &Arc<Source>) -> Box<Diagnostic> {
     let text = &source.text;
     let at = ["No error has been found", "[ok] No violation found"]

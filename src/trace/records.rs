@@ -1,5 +1,5 @@
-//! Finds the states in a sequence of records: what the TLA+ Toolbox copies, and the modules that
-//! TLC writes to explore a trace.
+//! Locates the states in a TLA+ sequence of records, as the Toolbox copies it and as TLC writes it
+//! in trace exploration modules.
 
 use crate::diagnostic::Source;
 use crate::trace::parse::{Parser, Unexpected};
@@ -9,7 +9,7 @@ use std::sync::Arc;
 /// The field in which the Toolbox keeps the number of a state and its action.
 const ACTION: &str = "_TEAction";
 
-/// Where a sequence of records begins, if there is one.
+/// Returns the offset of the first `<<` that opens a sequence of records.
 pub fn start(text: &str) -> Option<usize> {
     let mut all = text.match_indices("<<").map(|(at, _)| at);
     all.find(|at| {
@@ -19,7 +19,7 @@ pub fn start(text: &str) -> Option<usize> {
     })
 }
 
-/// Reads the sequence that begins at `at`.
+/// Parses the sequence that begins at `offset`.
 pub fn read(source: &Arc<Source>, at: usize) -> Result<Written, Unexpected> {
     let mut parser = Parser::new(&source.text, at);
     let mut names = Names::default();
@@ -36,7 +36,7 @@ pub fn read(source: &Arc<Source>, at: usize) -> Result<Written, Unexpected> {
     written.until(read)
 }
 
-/// Reads a state as a record.
+/// Parses one record, which may be in parentheses, as a state.
 fn state(
     parser: &mut Parser<'_>,
     names: &mut Names,

@@ -1,4 +1,4 @@
-//! Turns the difference between two moments into sentences.
+//! Turns the difference between two snapshots into sentences.
 
 use crate::protocol::show::with_dashes;
 use crate::trace::message::Message;
@@ -7,7 +7,7 @@ use crate::trace::names::{as_words, capitalized, listed};
 use crate::trace::plan::{Plan, action_name};
 use std::collections::BTreeMap;
 
-/// The maximum number of changes that a slide tells.
+/// The maximum number of changes that a caption lists.
 const CHANGES_MAX: usize = 3;
 /// The placeholder for the actors that a step changes.
 const WHO: &str = "{who}";
@@ -20,7 +20,8 @@ pub struct Wording {
     pub caption: String,
 }
 
-/// Tells a step from `before` to `now`. Steps whose name says nothing are told by what they change.
+/// Describes the step from `before` to `after`. `sentences` has the author's sentence for each
+/// action. Without an informative action name, the first change becomes the headline.
 pub fn step(plan: &Plan, say: &BTreeMap<String, String>, before: &Moment, now: &Moment) -> Wording {
     let who = who(plan, before, now);
     let action = now.action.as_deref();
@@ -64,7 +65,7 @@ pub fn step(plan: &Plan, say: &BTreeMap<String, String>, before: &Moment, now: &
     }
 }
 
-/// The actors that are not as they were.
+/// Returns the display names of the actors whose state has changed.
 fn who(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
     changed(before, now)
         .into_iter()
@@ -72,14 +73,14 @@ fn who(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
         .collect()
 }
 
-/// The positions of the actors that are not as they were.
+/// Returns the indices of the actors whose state has changed.
 pub fn changed(before: &Moment, now: &Moment) -> Vec<usize> {
     let mut changed: Vec<usize> = (0..now.own.len()).collect();
     changed.retain(|nth| before.own[*nth] != now.own[*nth] || before.down[*nth] != now.down[*nth]);
     changed
 }
 
-/// The messages that are new in `now`.
+/// Returns the messages that are new in `after`.
 pub fn sent<'m>(before: &Moment, now: &'m Moment) -> Vec<&'m Message> {
     now.messages
         .iter()
@@ -87,7 +88,8 @@ pub fn sent<'m>(before: &Moment, now: &'m Moment) -> Vec<&'m Message> {
         .collect()
 }
 
-/// Who gets what from whom, and who sends what to whom.
+/// Describes who receives and sends which messages. A message that has disappeared counts as
+/// received.
 fn messages(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
     let names = |all: &[String]| listed(&all.iter().map(|one| plan.name(one)).collect::<Vec<_>>());
     let mut all: Vec<MessageView> = Vec::new();
@@ -113,7 +115,7 @@ fn messages(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
             None => told.push(next),
         }
     }
-    // Many models let everybody send at once.
+    // Many models let everybody broadcast in one step, which gets a single sentence.
     let senders: Vec<String> = told.iter().map(|passed| passed.who.clone()).collect();
     if told.len() > 2 && told.iter().all(|passed| passed.others.is_empty()) {
         let mut texts: Vec<String> = told.into_iter().map(|passed| passed.text).collect();
@@ -151,7 +153,8 @@ fn messages(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
         .collect()
 }
 
-/// A message from the view of one actor: `p1` `gets` `vote` `from` these others.
+/// A message from one actor's point of view, as the parts of a sentence: `p1` `gets` `vote` `from`
+/// the others.
 struct MessageView {
     who: String,
     does: &'static str,
@@ -182,7 +185,7 @@ impl MessageView {
     }
 }
 
-/// Who has crashed or come back.
+/// Describes who has crashed or recovered.
 fn crashes(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
     let mut all = Vec::new();
 
@@ -204,7 +207,8 @@ fn crashes(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
     all
 }
 
-/// The new values: `P1 and P4: decision → 1`. Those of the same actors stand together.
+/// Describes the new values, such as `decision → 1`, each with the actors that it applies to.
+/// Changes of the same actors are joined. Shared values have no actors.
 fn values(plan: &Plan, before: &Moment, now: &Moment) -> Vec<(Vec<String>, String)> {
     let mut told: Vec<(Vec<String>, String)> = Vec::new();
 
@@ -240,7 +244,7 @@ fn values(plan: &Plan, before: &Moment, now: &Moment) -> Vec<(Vec<String>, Strin
     told
 }
 
-/// Tells a step that changes nothing in the picture.
+/// Describes a step that changes nothing in the picture.
 fn unseen(now: &Moment) -> String {
     match &now.changed[..] {
         [] => "Nothing changes".to_string(),

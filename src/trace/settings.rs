@@ -1,38 +1,38 @@
-//! Turns `trace.toml` into what an author says about a trace: names, what to show, and sentences.
+//! Parses `trace.toml`, in which an author sets names, sentences and the values to show.
 
 use crate::diagnostic::{Diagnostics, Source};
 use crate::table::keyed::{self, Keys, Placed};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// What an author says about a trace. Everything else is guessed.
+/// The author's settings for a trace. Whatever is missing is guessed.
 #[derive(Debug, Default)]
 pub struct Settings {
     /// The file with the trace, relative to the settings.
     pub trace: Option<Placed<String>>,
     /// The title of the deck.
     pub title: Option<String>,
-    /// What the actors are, such as `node`.
+    /// The role name of the actors, such as `node`.
     pub role: Option<Placed<String>>,
     /// Which actors the picture shows, in this order.
     pub actors: Vec<Placed<String>>,
-    /// What the picture shows: paths to values, and their names.
+    /// The values to show: the path and label of each.
     pub show: Vec<(Placed<String>, Placed<String>)>,
     /// The path to who is down, or who is up.
     pub down: Option<Placed<String>>,
     /// The path to the messages.
     pub messages: Option<Placed<String>>,
-    /// What readers see instead of some values.
+    /// Display texts that replace some values.
     pub words: BTreeMap<String, String>,
     /// A sentence for each action.
     pub say: BTreeMap<String, String>,
     /// The sentence at the end.
     pub end: Option<String>,
-    /// The number of the first state to tell.
+    /// The number of the first state to show.
     pub from: Option<usize>,
 }
 
-/// Reads the settings. Adds mistakes to `diagnostics`.
+/// Parses the settings. Adds errors to `diagnostics`.
 pub fn read(source: &Arc<Source>, diagnostics: &mut Diagnostics) -> Settings {
     keyed::read(source, diagnostics, read_keys).unwrap_or_default()
 }

@@ -1,11 +1,11 @@
-//! Finds the states in what TLC prints, also with `-tool`, as in the Toolbox and in VS Code, and
-//! with `-difftrace`, which leaves out what has not changed.
+//! Locates the states in TLC's output. Also handles `-tool`, which the Toolbox and VS Code use, and
+//! `-difftrace`, which omits unchanged variables.
 
 use crate::diagnostic::Source;
 use crate::trace::written::{End, Names, Verdict, Written, WrittenState};
 use std::sync::Arc;
 
-/// Finds the states. If there are several traces, the last one counts.
+/// Parses TLC's output. If it has several traces, the last one counts.
 pub fn read(source: &Arc<Source>) -> Written {
     let mut trace = Trace {
         written: Written::new(source),
@@ -26,18 +26,19 @@ pub fn read(source: &Arc<Source>) -> Written {
     trace.written
 }
 
+/// A line-by-line parser for TLC's output.
 struct Trace {
     written: Written,
     names: Names,
-    /// Whether variables belong to the last state.
+    /// Whether the following variables belong to the last state.
     is_in_state: bool,
-    /// What has been read of the last value.
+    /// The open brackets and strings of the last value.
     value: OpenValue,
-    /// Where the last line of a state ends.
+    /// The offset at which the last line of a state ends.
     end: usize,
 }
 
-/// What is still open in a value. A value goes on until its last bracket, whatever the lines are.
+/// Tracks open brackets and strings, because a value may span any number of lines.
 #[derive(Default)]
 struct OpenValue {
     brackets: usize,
@@ -57,7 +58,7 @@ impl OpenValue {
                 '>' if before == '>' => self.brackets = self.brackets.saturating_sub(1),
                 _ => {}
             }
-            // A sign that has been used belongs to no other pair.
+            // The second character of `<<`, `>>` or `\\` must not begin another pair.
             let is_used = letter == before && matches!(letter, '<' | '>' | '\\');
             before = if is_used { ' ' } else { letter };
         }
@@ -68,7 +69,7 @@ impl OpenValue {
     }
 }
 
-/// What the first line of a state says.
+/// The line that begins a state, or says how the trace ends.
 enum Header<'l> {
     State(usize, Option<&'l str>),
     Stutters,
@@ -76,7 +77,7 @@ enum Header<'l> {
 }
 
 impl Trace {
-    /// Reads a line without the space around it. Lines that say nothing may stand anywhere.
+    /// Parses a trimmed line that begins at `offset`. Unrecognized lines are ignored anywhere.
     fn line(&mut self, line: &str, start: usize) {
         if let Some(header) = header(line) {
             self.begin(&header);
@@ -86,7 +87,7 @@ impl Trace {
         } else if self.is_in_state && self.variable(line, start) {
         } else if let Some(verdict) = verdict(line) {
             self.written.verdict = verdict;
-            // Then the values of a single state follow.
+            // In this case, the variables of a single state follow without a header.
             if line.ends_with("by the initial state:") {
                 self.begin(&Header::State(1, None));
             }
@@ -97,6 +98,7 @@ impl Trace {
         let Written { states, end, .. } = &mut self.written;
         match *header {
             Header::State(number, action) => {
+                // A number that is no larger than the last one begins another trace.
                 if states.last().is_some_and(|last| last.number >= number) {
                     states.clear();
                     *end = End::Open;
@@ -114,8 +116,8 @@ impl Trace {
         }
     }
 
-    /// Reads `/\ name = value`, or another line of the value before. A single variable has no `/\`.
-    /// Returns `false` if the line is something else.
+    /// Parses `/\ name = value`, or a continuation line of the previous value. A model with a
+    /// single variable has no `/\`. Returns `false` if the line is neither.
     fn variable(&mut self, line: &str, start: usize) -> bool {
         let Some(state) = self.written.states.last_mut() else {
             return false;
@@ -153,8 +155,9 @@ impl Trace {
         true
     }
 
-    /// Drops states without their variables, and the last one if the text ends before it has named
-    /// all of them. With `-difftrace`, states name only what changes.
+    /// Drops states without variables, and the last state if the text ends before all its
+    /// variables. A short state alone proves nothing, because `-difftrace` prints only what
+    /// changes.
     fn drop_incomplete(&mut self) {
         let is_end = self.end == self.written.source.text.trim_end().len();
         let [first, between @ .., last] = &self.written.states[..] else {
@@ -176,7 +179,7 @@ impl Trace {
     }
 }
 
-/// Reads `State 2: <Request line 43, col 3 …>`. With `-tool`, the first word is missing.
+/// Parses `State 2: <Request line 43, col 3 …>`. With `-tool`, the first word is missing.
 fn header(line: &str) -> Option<Header<'_>> {
     if let Some(rest) = line.strip_prefix("Back to state ") {
         return number(rest).map(|(number, _)| Header::BackTo(number));
@@ -194,22 +197,22 @@ fn header(line: &str) -> Option<Header<'_>> {
     }
 }
 
-/// The number at the start of a text, and the rest.
+/// Splits a text into its leading number and the rest.
 fn number(text: &str) -> Option<(usize, &str)> {
     let end = text.find(|letter: char| !letter.is_ascii_digit());
     let (number, rest) = text.split_at(end.unwrap_or(text.len()));
     Some((number.parse().ok()?, rest))
 }
 
-/// The name of the action in `<Request line 43, col 3 to line 45, col 20 of module Allocator>`,
-/// with its parameters if TLC tells them.
+/// Returns the action name in `<Request line 43, col 3 to line 45, col 20 of module Allocator>`,
+/// with its parameters if TLC prints them.
 fn action(text: &str) -> Option<&str> {
     let name = text.strip_prefix('<')?.trim_end_matches('>');
     let name = name.split(" line ").next().unwrap_or(name).trim();
     (!["Initial predicate", "Action", ""].contains(&name)).then_some(name)
 }
 
-/// What a line says about the trace after it.
+/// Parses the line in which TLC says what the following trace violates.
 fn verdict(line: &str) -> Option<Verdict> {
     let line = line.strip_prefix("Error: ").unwrap_or(line);
     if line.starts_with("Deadlock reached") {
@@ -226,7 +229,8 @@ fn verdict(line: &str) -> Option<Verdict> {
     let rest = claims.iter().find_map(|kind| line.strip_prefix(kind));
     let ends = ["is violated", "was violated"];
     let named = rest.and_then(|rest| ends.iter().find_map(|end| rest.split_once(end)));
-    // Apalache does not name a claim, and TLC calls one without a name by its place in the module.
+    // Apalache does not name a claim, and TLC identifies an unnamed one by its location in the
+    // module.
     if let Some((name, _)) = named {
         let name = name.trim().to_string();
         let is_name = !name.is_empty() && !name.contains(' ');

@@ -1,31 +1,31 @@
-//! The values of a state, as all tools have them, and their parts: fields, places, members.
+//! The values in a trace, in one representation for all tools, and lookups of their parts.
 
 use std::borrow::Cow;
 
 /// A value. Sets are sorted, so equal values are equal however a tool has written them.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Value {
-    /// A number, a truth value, a name or a text.
+    /// A number, a boolean, a name or a string.
     Atom(String),
     /// A set.
     Set(Vec<Value>),
     /// A sequence or a tuple.
     List(Vec<Value>),
-    /// Values with names.
+    /// A record: values with field names.
     Record(Vec<(String, Value)>),
-    /// A function, as pairs.
+    /// A function, as key-value pairs.
     Map(Vec<(Value, Value)>),
     /// A value with a tag: `Voted(41)`.
     Tagged(String, Box<Value>),
 }
 
 impl Value {
-    /// A truth value.
+    /// Returns `TRUE` or `FALSE`.
     pub fn truth(holds: bool) -> Value {
         Value::Atom(if holds { "TRUE" } else { "FALSE" }.to_string())
     }
 
-    /// Its text, if it has no parts.
+    /// Returns the text of an atom.
     pub fn atom(&self) -> Option<&str> {
         match self {
             Value::Atom(text) => Some(text),
@@ -33,7 +33,7 @@ impl Value {
         }
     }
 
-    /// Whether it is true or false, if it is one of them.
+    /// Returns the value of a boolean, in the spelling of any tool.
     pub fn holds(&self) -> Option<bool> {
         match self.atom()? {
             "TRUE" | "true" => Some(true),
@@ -42,7 +42,7 @@ impl Value {
         }
     }
 
-    /// Its members, if it is a set or a sequence.
+    /// Returns the elements of a set or a sequence.
     pub fn items(&self) -> Option<&[Value]> {
         match self {
             Value::Set(items) | Value::List(items) => Some(items),
@@ -50,8 +50,9 @@ impl Value {
         }
     }
 
-    /// What it is defined for, if it is a function: TLC writes functions over texts as records, and
-    /// functions over 1 to n as sequences.
+    /// Returns the domain of a function whose keys are atoms. Records and sequences count as
+    /// functions, because TLC prints functions over strings as records, and those over 1 to n as
+    /// sequences.
     pub fn domain(&self) -> Option<Vec<Cow<'_, str>>> {
         match self {
             Value::Record(fields) => Some(fields.iter().map(|(name, _)| name.into()).collect()),
@@ -64,7 +65,7 @@ impl Value {
         }
     }
 
-    /// Whether it is a function that is defined for exactly these.
+    /// Returns whether this is a function with exactly this domain, in the same order.
     pub fn is_over(&self, domain: &[String]) -> bool {
         let length = match self {
             Value::Record(fields) => fields.len(),
@@ -75,8 +76,8 @@ impl Value {
         length == domain.len() && self.domain().is_some_and(|own| own.iter().eq(domain))
     }
 
-    /// Its value for `key`: a field of a record, a place of a function or a sequence, or what
-    /// stands behind a tag.
+    /// Looks up a record field, a function key, a sequence position (from 1), or the payload of a
+    /// tag. An atom counts as a tag without a payload, and gives `TRUE`.
     pub fn at(&self, key: &str) -> Option<Cow<'_, Value>> {
         let found = match self {
             Value::Record(fields) => fields
@@ -101,7 +102,8 @@ impl Value {
         found.map(Cow::Borrowed)
     }
 
-    /// What [`Value::within`] can ask its members for: fields, tags, and the names in sets.
+    /// Returns the keys that [`Value::lookup_path`] can look up in the elements of a collection:
+    /// field names, tags, and the names in sets.
     pub fn parts(&self) -> Vec<&str> {
         let is_set = matches!(self, Value::Set(_));
         let mut parts: Vec<&str> = Vec::new();
@@ -125,8 +127,8 @@ impl Value {
         parts
     }
 
-    /// The value at the end of a path. A part that a set or a sequence does not have is taken from
-    /// each of its members.
+    /// Returns the value at `path`. A key that a set or a sequence does not have is looked up in
+    /// each of its elements, and the results are collected.
     pub fn within(&self, path: &[String]) -> Option<Value> {
         let Some((first, rest)) = path.split_first() else {
             return Some(self.clone());
@@ -151,7 +153,7 @@ impl Value {
         Some(Value::List(all))
     }
 
-    /// Adds the values at the end of a path, also those in nested sets.
+    /// Appends the values at `path` to `matches`, descending into nested collections.
     fn gather(&self, path: &[String], all: &mut Vec<Value>) {
         if let Some(found) = self.at(&path[0]) {
             all.extend(found.within(&path[1..]));
@@ -162,7 +164,7 @@ impl Value {
         }
     }
 
-    /// All its atoms in a row: `c2 p3 1`.
+    /// Returns all atoms, separated by spaces: `c2 p3 1`.
     pub fn in_short(&self) -> String {
         let all = |items: &mut dyn Iterator<Item = &Value>| {
             items.map(Value::in_short).collect::<Vec<_>>().join(" ")
@@ -176,7 +178,7 @@ impl Value {
         }
     }
 
-    /// The whole value in the notation of mathematics: `{⟨p3, 1⟩}`.
+    /// Formats the whole value in mathematical notation: `{⟨p3, 1⟩}`.
     pub fn in_full(&self) -> String {
         let (open, all, close): (_, Vec<String>, _) = match self {
             Value::Atom(text) => return text.clone(),

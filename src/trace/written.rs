@@ -1,5 +1,5 @@
-//! A trace as a tool has written it: its states, and where in the text the values of their
-//! variables are. Most of a long trace is never told, so values are read only when they are needed.
+//! A trace whose states have been located, but whose values are still ranges of the text. Most of a
+//! long trace is never shown, so values are parsed on demand.
 
 use crate::diagnostic::{Diagnostic, Source};
 use crate::trace::itf;
@@ -12,7 +12,7 @@ use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// A trace.
+/// A trace with unparsed values.
 #[derive(Debug)]
 pub struct Written {
     /// The text.
@@ -27,43 +27,43 @@ pub struct Written {
     pub advice: Vec<Diagnostic>,
 }
 
-/// The names of variables, each with the place of its value.
+/// The names of variables, each with the range of its value in the text.
 pub type Places = Vec<(Rc<str>, Range<usize>)>;
 
-/// A state: the places of its values.
+/// A state with unparsed values.
 #[derive(Clone, Debug, Default)]
 pub struct WrittenState {
     /// The number that the tool gives to it.
     pub number: usize,
     /// The name of the action that led to it, if there is one.
     pub action: Option<String>,
-    /// The variables with the places of their values.
+    /// The variables with the ranges of their values.
     pub variables: Places,
 }
 
 /// What happens after the last state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// Nothing that the trace tells.
+    /// The trace does not say.
     Open,
-    /// Nothing, for ever.
+    /// The last state repeats forever.
     Stutters,
-    /// Everything from the state with this number on happens again, for ever.
+    /// The states from the one with this number on repeat forever.
     Repeats(usize),
 }
 
-/// What a tool says about a trace.
+/// The tool's verdict on a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// Nothing is wrong, or nothing is said.
+    /// Nothing is wrong, or the tool does not say.
     Fine,
-    /// A claim does not hold; its name, if the tool tells it.
+    /// A claim is violated. Holds its name, if the tool prints it.
     Broken(Option<String>),
     /// There is no next state.
     Deadlock,
 }
 
-/// A state with its values.
+/// A state with parsed values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct State {
     /// The number that the tool gives to it.
@@ -74,7 +74,7 @@ pub struct State {
     pub variables: Vec<(Rc<str>, Rc<Value>)>,
 }
 
-/// A message about something in a trace that cannot be read.
+/// Converts a syntax error in a trace into a diagnostic.
 pub fn mistake(source: &Arc<Source>, unexpected: Unexpected) -> Box<Diagnostic> {
     let is_end = unexpected.is_end(&source.text);
     let Unexpected { at, expected } = unexpected;
@@ -90,7 +90,7 @@ pub fn mistake(source: &Arc<Source>, unexpected: Unexpected) -> Box<Diagnostic> 
 }
 
 impl Written {
-    /// No states yet.
+    /// Creates a trace without states.
     pub fn new(source: &Arc<Source>) -> Written {
         Written {
             source: source.clone(),
@@ -101,7 +101,8 @@ impl Written {
         }
     }
 
-    /// What has been read, if nothing is wrong or the text ends too early.
+    /// Returns the trace, given the result of parsing it. A text that is truncated after at least
+    /// one state causes a warning instead of an error.
     pub fn until(mut self, read: Result<(), Unexpected>) -> Result<Written, Unexpected> {
         match read {
             Err(unexpected) if self.states.is_empty() || !unexpected.is_end(&self.source.text) => {
@@ -113,7 +114,8 @@ impl Written {
         Ok(self)
     }
 
-    /// Notes that the text ends in the middle of a state. So nobody knows how the trace ends.
+    /// Warns that the text ends in the middle of a state, and resets the verdict, which the
+    /// remaining states do not support.
     pub fn cut_off(&mut self, at: Range<usize>) {
         self.end = End::Open;
         self.verdict = Verdict::Fine;
@@ -138,8 +140,8 @@ impl Written {
         }
     }
 
-    /// Gives each state the variables that it does not write because they have not changed. States
-    /// before the first variable are none.
+    /// Fills in the variables that a state omits because they have not changed. Drops the states
+    /// before the first one with variables.
     pub fn inherit(&mut self) {
         let mut before: Places = Vec::new();
 
@@ -159,9 +161,10 @@ impl Written {
         self.states.retain(|state| !state.variables.is_empty());
     }
 
-    /// Warns about numbers that no state has.
+    /// Warns about gaps in the numbers of the states.
     pub fn miss_states(&mut self) {
         let first = &self.states[0];
+        // Tools begin at 0 or 1, so only a larger first number is a gap.
         let before = (first.number > 1).then_some((0, first));
         let pairs = self.states.windows(2).map(|two| (two[0].number, &two[1]));
 
@@ -183,7 +186,8 @@ impl Written {
         }
     }
 
-    /// Reads the values of a state. Those that have not changed since `before` are shared.
+    /// Parses the state at `index`. `previous` is the parsed state before it, if available; values
+    /// with the same text are shared with it instead of being parsed again.
     pub fn state(&self, nth: usize, before: Option<&State>) -> Result<State, Box<Diagnostic>> {
         let written = &self.states[nth];
         let text = &self.source.text;
@@ -222,12 +226,13 @@ impl Written {
     }
 }
 
-/// The variables in which Quint keeps the name of the action, and what it has chosen.
+/// The variables in which Quint records the name of the action, and its nondeterministic choices.
 const ACTIONS: [&str; 2] = ["mbt::actionTaken", "action_taken"];
 const CHOICES: [&str; 2] = ["mbt::nondetPicks", "nondet_picks"];
 
 impl State {
-    /// Takes the name of the action from the variable in which Quint or the model keeps it.
+    /// Sets the action from the variable in which Quint or the model records it, unless the tool
+    /// has given a more specific name than `Next`.
     fn take_action(&mut self) {
         if self
             .action
@@ -247,13 +252,14 @@ impl State {
         self.action = action.or(self.action.take());
     }
 
-    /// The value of a variable.
+    /// Returns the value of a variable.
     pub fn get(&self, name: &str) -> Option<&Value> {
         let (_, value) = self.variables.iter().find(|(known, _)| &**known == name)?;
         Some(value)
     }
 
-    /// The variables of the model, without those that Quint and the Toolbox add.
+    /// Returns the variables of the model, without those that tools add or that only name the
+    /// action.
     pub fn own(&self) -> impl Iterator<Item = &(Rc<str>, Rc<Value>)> {
         let own = self
             .variables
@@ -263,12 +269,13 @@ impl State {
     }
 }
 
-/// Whether Quint adds a variable of this name.
+/// Returns whether Quint adds a variable of this name.
 fn is_added(name: &str) -> bool {
     ACTIONS.contains(&name) || CHOICES.contains(&name)
 }
 
-/// Whether a model keeps the name of the last action in this variable. Many do, to read traces.
+/// Returns whether the name suggests that a variable records the last action. Many models have one,
+/// to make traces readable.
 fn names_action(name: &str) -> bool {
     matches!(
         &*as_words(name),
@@ -276,7 +283,8 @@ fn names_action(name: &str) -> bool {
     )
 }
 
-/// The name of a variable without its module: `ch` for `consensus::ch`.
+/// Removes the module from the name of a variable: `consensus::ch` becomes `ch`. Quint's own
+/// variables keep theirs, by which they are recognized.
 pub fn short_name(name: &str) -> &str {
     if is_added(name) {
         return name;
@@ -284,12 +292,12 @@ pub fn short_name(name: &str) -> &str {
     name.rsplit("::").next().unwrap_or(name)
 }
 
-/// Names of variables, each kept once.
+/// Interns the names of variables, which repeat in every state.
 #[derive(Default)]
 pub struct Names(Vec<Rc<str>>);
 
 impl Names {
-    /// The shared name.
+    /// Returns the shared copy of `name`.
     pub fn get(&mut self, name: &str) -> Rc<str> {
         if let Some(known) = self.0.iter().find(|known| &***known == name) {
             return known.clone();
