@@ -1,7 +1,7 @@
-//! Turns the Markdown of a text into HTML that is safe to publish: titles, captions, further
-//! details, notes, and the sentences of stories.
+//! Renders Markdown as HTML that is safe to publish: titles, captions, further details, notes, and
+//! the sentences of stories.
 //!
-//! We check the Markdown itself, because mistakes there can be reported with their places. The
+//! We validate the Markdown itself, because errors there can be reported with their spans. The
 //! resulting HTML then goes through a sanitizer, which knows HTML better than our checks do, so the
 //! page is safe even if a check misses something.
 
@@ -30,9 +30,9 @@ use std::ops::Range;
 /// The roles whose colours can be used in captions: `<span class='proposer'>`.
 #[derive(Clone, Debug)]
 pub struct CaptionRoles {
-    /// For each role, the one of [`ROLES`] whose colour it has.
+    /// The CSS class of each role: the one of [`ROLES`] whose colour it has.
     pub classes: BTreeMap<String, &'static str>,
-    /// Whether the list is complete. It may not be if the files that declare roles have mistakes.
+    /// Whether the list is complete. It may not be if the files that declare roles have errors.
     pub is_complete: bool,
 }
 
@@ -48,7 +48,7 @@ impl Default for CaptionRoles {
 }
 
 impl CaptionRoles {
-    /// The class of a role, by its name or its plural.
+    /// Returns the CSS class of a role, given its name or its plural.
     fn class_of(&self, word: &str) -> Option<&'static str> {
         self.classes
             .get(word)
@@ -57,11 +57,11 @@ impl CaptionRoles {
     }
 }
 
-/// What is needed to read captions.
+/// Everything about a deck that is needed to render its texts.
 #[derive(Clone, Copy)]
 pub struct Captions<'a> {
-    /// The page that a link with this target leads to, if the deck has it. Empty for a slide that
-    /// is left out.
+    /// Resolves a link target to a page of the deck. Returns an empty name for a hidden slide, and
+    /// `None` if there is no such page.
     pub page: &'a dyn Fn(&str) -> Option<String>,
     /// Whether a line break in the text is also one on the page. In a file that is wrapped to fit
     /// an editor, it is not.
@@ -74,12 +74,12 @@ pub struct Captions<'a> {
     pub files: &'a BTreeMap<String, Vec<u8>>,
     /// The sanitizer for all HTML.
     pub sanitizer: &'a Sanitizer,
-    /// Their translation, if the pages are in another language.
+    /// The translation, if the pages are in another language.
     pub translation: Option<&'a Translation>,
 }
 
 impl Captions<'_> {
-    /// A text in the language of the pages.
+    /// Returns the cell in the language of the pages.
     fn translated<'c>(&'c self, cell: &Cell<'c>) -> Cell<'c> {
         self.translation
             .map_or_else(|| cell.clone(), |translation| translation.cell(cell))
@@ -91,10 +91,10 @@ impl Captions<'_> {
 /// opens another.
 const NESTED_MAX: usize = 16;
 
-/// The maximum length of the name of an image for which we look, in characters.
+/// How many characters are scanned for the end of an image's file name.
 const FILE_NAME_MAX: usize = 500;
 
-/// The tags of words that authors may write themselves.
+/// The inline HTML tags that authors may write.
 const WORD_TAGS: [&str; 9] = ["b", "del", "em", "i", "s", "strong", "sub", "sup", "u"];
 /// The languages of code blocks that other programs draw as diagrams.
 const DIAGRAMS: [&str; 6] = ["d2", "dot", "graphviz", "mermaid", "plantuml", "puml"];
@@ -113,7 +113,7 @@ pub struct Caption {
     pub images_side: Option<&'static str>,
 }
 
-/// Where a text has its images.
+/// Where the images of a text go.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Images {
     /// Where the author has put them.
@@ -123,7 +123,7 @@ pub enum Images {
     Apart,
 }
 
-/// What a text is for.
+/// The purpose of a text, which decides what it may contain.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Caption,
@@ -133,10 +133,11 @@ enum Kind {
     Notes,
 }
 
-/// Stands for an image until the text around it is sanitized. No text contains this character.
+/// Stands in for an image while the HTML is sanitized, because the sanitizer allows neither `<img>`
+/// nor `data:` URLs. A deck cannot contain this control character.
 const IMAGE: char = '\u{3}';
 
-/// Reads a caption.
+/// Renders a caption, without the speaker notes that other programs embed in it.
 pub fn read(
     cell: &Cell<'_>,
     images: Images,
@@ -151,12 +152,13 @@ pub fn read(
     }));
 
     let markdown = Markdown::of(&public);
+    // In a text with columns, each image stays in its column.
     let apart = (images == Images::Apart && !markdown.text.contains(COLUMN)).then(String::new);
 
     read_as(cell, &markdown, Kind::Caption, apart, captions, diagnostics).unwrap_or_default()
 }
 
-/// Reads a text that is a single line, such as a title. What cannot be read stays as it is written.
+/// Renders a single line, such as a title. Invalid markup is shown as it is written.
 pub fn line(cell: &Cell<'_>, captions: &Captions<'_>, diagnostics: &mut Diagnostics) -> Caption {
     let cell = &captions.translated(cell);
     let markdown = Markdown::line(cell.text);
@@ -173,8 +175,8 @@ pub fn line(cell: &Cell<'_>, captions: &Captions<'_>, diagnostics: &mut Diagnost
     line
 }
 
-/// Reads notes for the speaker. What cannot be read stays as it is written, and the text is that of
-/// the cell.
+/// Renders speaker notes. Invalid markup is shown as it is written, and the plain text is the
+/// Markdown source.
 pub fn notes(cell: &Cell<'_>, captions: &Captions<'_>, diagnostics: &mut Diagnostics) -> Caption {
     let cell = captions.translated(cell);
     let cell = Cell {
@@ -191,7 +193,7 @@ pub fn notes(cell: &Cell<'_>, captions: &Captions<'_>, diagnostics: &mut Diagnos
     }
 }
 
-/// A text without any markup.
+/// Returns the cell as literal text, without interpreting any markup.
 fn as_text(cell: &Cell<'_>) -> Caption {
     let text = cell.text.trim().to_string();
     Caption {
@@ -201,7 +203,8 @@ fn as_text(cell: &Cell<'_>) -> Caption {
     }
 }
 
-/// Reads a text. `None` if it is nested too deeply.
+/// Renders prepared Markdown. Images are extracted if `extracted_images` is `Some`. Returns `None`
+/// if the text is nested too deeply.
 fn read_as(
     cell: &Cell<'_>,
     markdown: &Markdown,
@@ -241,7 +244,7 @@ fn read_as(
     pulldown_cmark::html::push_html(&mut html, events.into_iter());
     let html = web::in_new_tabs(&captions.sanitizer.clean(&tidy(&html)));
 
-    // Now that the text is safe, its images go to their places.
+    // Now that the text is sanitized, put the images back.
     let mut parts = html.trim_end().split(IMAGE);
     let mut html = parts.next().unwrap_or_default().to_string();
     for (image, part) in reader.inside.iter().zip(parts) {
@@ -258,7 +261,7 @@ fn read_as(
     })
 }
 
-/// Reads the Markdown of one text.
+/// Validates the Markdown events of one text, and rewrites them for the HTML writer.
 struct Reader<'a> {
     cell: &'a Cell<'a>,
     captions: &'a Captions<'a>,
@@ -266,40 +269,41 @@ struct Reader<'a> {
     kind: Kind,
     punctuation: Punctuation,
     quotes: Quotes,
-    /// The tags of words that are currently open.
+    /// The inline HTML tags that are currently open, with their ranges.
     open: Vec<(&'static str, Range<usize>)>,
     /// The names of the footnotes, in the order in which the text mentions them.
     notes: Vec<String>,
-    /// Whether the text is that of a footnote.
+    /// Whether the current event is inside the definition of a footnote.
     is_note: bool,
-    /// What the caption will say about its images.
+    /// The values for the fields of [`Caption`] with the same names.
     images_follow: bool,
     images_side: Option<&'static str>,
     /// The number of Markdown elements that are currently open.
     depth: usize,
     /// The number of the next item of the current list, if it does not count from 1.
     number: Option<u64>,
-    /// Where a `$` and a `![` are that the parser has left as they were.
+    /// The offsets of the last `$` and the last `![` that the parser has left as plain text.
     left: [Option<usize>; 2],
-    /// Where the last cell of a table ended.
+    /// The offset at which the last table cell ended.
     cell_end: usize,
     /// The text without markup.
     text: String,
-    /// The images that [`IMAGE`] stands for, as HTML.
+    /// The HTML for each [`IMAGE_PLACEHOLDER`].
     inside: Vec<String>,
-    /// The images that are taken out of the text, as HTML.
+    /// The HTML of the images taken out of the text, or `None` if images stay inline.
     apart: Option<String>,
     diagnostics: &'a mut Diagnostics,
 }
 
 impl<'a> Reader<'a> {
-    /// Whether earlier versions showed such a text as it is written. What cannot be read then stays
-    /// so, with a warning.
+    /// Returns whether invalid markup is shown literally, with a warning instead of an error. That
+    /// applies to the texts that earlier versions did not treat as Markdown, so that old decks
+    /// build.
     fn is_lenient(&self) -> bool {
         self.kind != Kind::Caption
     }
 
-    /// The text as events for the HTML writer. `None` if it is nested too deeply.
+    /// Parses the text into events for the HTML writer. Returns `None` if it is nested too deeply.
     fn events(&mut self) -> Option<Vec<Event<'a>>> {
         let mut options = Options::ENABLE_TABLES
             | Options::ENABLE_MATH
@@ -316,7 +320,7 @@ impl<'a> Reader<'a> {
         while let Some((event, range)) = parser.next() {
             if self.is_lenient() && !self.is_readable(&event, &range) {
                 if let Event::Start(_) = event {
-                    // What is inside it stays as it is written, too.
+                    // Its contents stay literal too. Consuming them decrements the depth.
                     self.depth += 1;
                     self.inner(&mut parser);
                 }
@@ -349,7 +353,7 @@ impl<'a> Reader<'a> {
                     Some(self.code(&kind, &code, range))
                 }
                 Event::FootnoteReference(name) => Some(self.note(&name)),
-                // A footnote is a small line in the place where it was written.
+                // A footnote becomes a line of small text where it is defined.
                 Event::Start(Tag::FootnoteDefinition(name)) => {
                     self.is_note = true;
                     events.push(Event::Start(Tag::Paragraph));
@@ -379,7 +383,7 @@ impl<'a> Reader<'a> {
         Some(events)
     }
 
-    /// Markup that is shown as text.
+    /// Returns the markup at `range` as literal text.
     fn as_typed(&mut self, range: Range<usize>) -> Event<'a> {
         self.check_foreign(range.clone());
         let typed = clean(&self.markdown.text[range]).into_owned();
@@ -387,14 +391,14 @@ impl<'a> Reader<'a> {
         Event::Text(typed.into())
     }
 
-    /// The punctuation at this range as it was typed, if it must not become typographic.
+    /// Returns the source at `range` if it is punctuation that must not become typographic.
     fn literal(&mut self, range: &Range<usize>) -> Option<&'a str> {
         let text = self.markdown.text.as_str();
         let is_literal = self.punctuation.is_literal(text, range.clone());
         is_literal.then(|| &text[range.clone()])
     }
 
-    /// Reads everything inside an element that has just begun, as text.
+    /// Consumes the rest of the element that has just begun, and returns its text.
     fn inner(&mut self, parser: &mut impl Iterator<Item = (Event<'a>, Range<usize>)>) -> String {
         self.depth -= 1;
         let (mut text, mut depth) = (String::new(), 1);
@@ -415,7 +419,8 @@ impl<'a> Reader<'a> {
         clean(&text).into_owned()
     }
 
-    /// Whether a text that was once shown as it is written can contain this.
+    /// Returns whether a lenient text can render this event as markup. Reports invalid links,
+    /// images and formulas.
     fn is_readable(&mut self, event: &Event<'_>, range: &Range<usize>) -> bool {
         match event {
             Event::InlineHtml(html) | Event::Html(html) => match (span_class(html), word_tag(html))
@@ -453,7 +458,8 @@ impl<'a> Reader<'a> {
                 };
 
                 let is_formula = self.formula(latex, display, range.clone()).is_some();
-                // The text has this formula only once it is shown.
+                // This was only a trial: the formula is added to the plain text when it is
+                // rendered.
                 self.text.truncate(before);
                 is_formula
             }
@@ -461,12 +467,13 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// An event of running text as it should appear, in the language and the colours of the deck.
+    /// Applies the deck's quotation marks, role colours and page names to an event of running text,
+    /// and adds it to the plain text.
     fn plain(&mut self, event: Event<'a>, range: &Range<usize>) -> Event<'a> {
         let event = match event {
             Event::SoftBreak if self.captions.keeps_lines => Event::HardBreak,
             Event::InlineHtml(html) | Event::Html(html) if is_break(&html) => Event::HardBreak,
-            // Captions have none, and notes need no outline.
+            // A heading is an error in a caption, and notes need no outline.
             Event::Start(Tag::Heading { .. }) => Event::Start(Tag::Paragraph),
             Event::End(TagEnd::Heading(_)) => Event::End(TagEnd::Paragraph),
             Event::Text(words) => Event::Text(match self.literal(range) {
@@ -501,7 +508,7 @@ impl<'a> Reader<'a> {
         event
     }
 
-    /// The number of a footnote: the first that the text mentions is number 1.
+    /// Returns the superscript for a footnote. Footnotes are numbered in order of first mention.
     fn note(&mut self, name: &str) -> Event<'a> {
         let known = self.notes.iter().position(|note| note == name);
         let nth = known.unwrap_or_else(|| {
@@ -512,7 +519,7 @@ impl<'a> Reader<'a> {
         Event::InlineHtml(format!("<sup>{}</sup>", nth + 1).into())
     }
 
-    /// An image in a text. `None` if it is taken out of the text.
+    /// Loads an image and returns its placeholder, or `None` if it is extracted or has an error.
     fn image(&mut self, written: &Written<'_>, range: Range<usize>) -> Option<Event<'a>> {
         let name = written.name;
         let image = match Image::read(name, self.captions.files) {
@@ -539,7 +546,7 @@ impl<'a> Reader<'a> {
         }
 
         let mut html = image.html(described);
-        // Only its paragraph is open.
+        // At depth 1, only its paragraph is open. Images in lists and tables are not extracted.
         let Some(apart) = self.apart.as_mut().filter(|_| self.depth == 1) else {
             if !written.title.is_empty() {
                 let message = "the words in quotation marks are not shown below this image";
@@ -563,7 +570,7 @@ impl<'a> Reader<'a> {
         None
     }
 
-    /// A block of code. Protocols have the same colours as in the listing beside a picture.
+    /// Renders a code block. Protocols have the same colours as in the listing beside a picture.
     fn code(&mut self, kind: &CodeBlockKind<'_>, code: &str, range: Range<usize>) -> Event<'a> {
         self.text.push_str(code);
         let language = match kind {
@@ -615,7 +622,8 @@ impl<'a> Reader<'a> {
                 Some(Event::InlineHtml(mathml.into()))
             }
             Err(wrong) => {
-                // After the dollar signs.
+                // Skip the dollar signs. The error's range applies only if the parser has passed on
+                // the formula unchanged.
                 let start = range.start + if display == MathDisplay::Block { 2 } else { 1 };
                 let is_verbatim = self.markdown.text[start..].starts_with(latex);
                 let part = start + wrong.range.start..start + wrong.range.end;
@@ -628,7 +636,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reports what a text cannot contain.
+    /// Tracks the nesting depth, and reports what a text must not contain.
     fn check(&mut self, event: &Event<'_>, range: Range<usize>) {
         match event {
             Event::Start(_) => self.depth += 1,
@@ -751,6 +759,7 @@ impl<'a> Reader<'a> {
                 let Some(start) = dollar.replace(range.start) else {
                     return;
                 };
+                // Without a sign of LaTeX between them, two dollar signs are probably just prices.
                 if text[start..range.start].contains(['\\', '{', '^']) {
                     *dollar = None;
                     let help = "write `$` directly before and after a formula, and close every \
@@ -774,6 +783,7 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Validates an HTML tag, and tracks which inline tags are open.
     fn html(&mut self, html: &str, range: Range<usize>) {
         if is_break(html) {
             return;
@@ -808,7 +818,7 @@ impl<'a> Reader<'a> {
         self.open.push(("span", range));
     }
 
-    /// Whether a link leads somewhere. Reports it if not.
+    /// Returns whether a link target is valid, and reports it if not.
     fn link(&mut self, target: &str, range: Range<usize>) -> bool {
         let page = (self.captions.page)(target.split('#').next().unwrap_or_default());
 
@@ -837,6 +847,7 @@ impl<'a> Reader<'a> {
         false
     }
 
+    /// Reports the tags that are still open at the end of a paragraph, and resets its state.
     fn finish(&mut self) {
         self.left = [None; 2];
         for (tag, range) in std::mem::take(&mut self.open) {
@@ -853,6 +864,7 @@ impl<'a> Reader<'a> {
         self.diagnostics.push(warning.help(help));
     }
 
+    /// Reports an error, or only a warning if the text is lenient.
     fn mistake(&mut self, range: Range<usize>, message: impl Into<String>, help: impl Into<Help>) {
         let mistake = Diagnostic::mistake(self.place(range), message).help(help);
         let severity = if self.is_lenient() {
@@ -866,7 +878,7 @@ impl<'a> Reader<'a> {
         });
     }
 
-    /// The place of a range of the Markdown in the file.
+    /// Converts a range of the prepared Markdown to a span in the source file.
     fn place(&self, range: Range<usize>) -> Place {
         self.cell
             .place_of(self.markdown.in_cell(range.start)..self.markdown.in_cell(range.end))
@@ -880,8 +892,8 @@ struct Written<'a> {
     title: &'a str,
 }
 
-/// The side on which an author wants an image, and its description. Programs for slides write the
-/// side before the description: `right`, `right: two servers`, `bg left:40%`.
+/// Splits an alt text into the requested side and the description. Other slide tools put the side
+/// first: `right`, `right: two servers`, `bg left:40%`.
 fn side_of(alt: &str) -> (Option<&'static str>, &str) {
     let words = alt.strip_prefix("bg ").unwrap_or(alt);
     for side in ["left", "right"] {
@@ -898,7 +910,7 @@ fn side_of(alt: &str) -> (Option<&'static str>, &str) {
     (None, alt)
 }
 
-/// Keeps each sign after a formula on the line of the formula.
+/// Prevents a line break between an inline formula and the punctuation after it.
 fn with_signs_attached(html: &str) -> Cow<'_, str> {
     const END: &str = "</math>";
     if !html.contains(END) {
@@ -927,7 +939,7 @@ fn with_signs_attached(html: &str) -> Cow<'_, str> {
     made.into()
 }
 
-/// Puts the parts of a text beside each other that begin with [`COLUMN`].
+/// Splits HTML into columns at the paragraphs that begin with [`COLUMN_MARKER`].
 fn in_columns(html: &str) -> String {
     let begin = format!("<p>{COLUMN}");
     if !html.contains(&begin) {
@@ -939,7 +951,7 @@ fn in_columns(html: &str) -> String {
         part.strip_prefix("</p>").unwrap_or(part).trim()
     });
 
-    // A single mark separates two columns. Otherwise, each column has one.
+    // A single marker separates two columns. Otherwise, each column begins with one.
     let is_between = html.matches(begin.as_str()).count() == 1;
     let before = if is_between {
         ""
@@ -951,7 +963,8 @@ fn in_columns(html: &str) -> String {
     format!("{before}<div class=\"columns\">{columns}</div>")
 }
 
-/// The tag of words that this HTML opens or closes.
+/// Returns the name of the allowed inline tag that `html` opens or closes. An opening `<span>` has
+/// a class, and does not match.
 fn word_tag(html: &str) -> Option<&'static str> {
     let html = html.trim_end();
     if html == "</span>" {
@@ -962,7 +975,7 @@ fn word_tag(html: &str) -> Option<&'static str> {
     WORD_TAGS.into_iter().find(|tag| *tag == name)
 }
 
-/// The text up to the bracket that closes one before it.
+/// Returns `text` up to the parenthesis that closes one that was opened before it.
 fn in_brackets(text: &str) -> Option<&str> {
     let mut open = 1;
     let mut letters = text.char_indices().take(FILE_NAME_MAX);
@@ -977,8 +990,8 @@ fn is_break(html: &str) -> bool {
     matches!(html.trim_end(), "<br>" | "<br/>" | "<br />")
 }
 
-/// Removes what was added for the parser. Cells are aligned by classes, because pages do not allow
-/// styles in attributes, and an empty cell is not the heading of anything.
+/// Removes the filler characters, and adjusts tables: cells are aligned by classes, because pages
+/// do not allow style attributes, and an empty header cell becomes an ordinary one.
 fn tidy(html: &str) -> Cow<'_, str> {
     let html = clean(html);
     if !html.contains("<table>") {
@@ -999,7 +1012,7 @@ fn tidy(html: &str) -> Cow<'_, str> {
     Cow::Owned(html)
 }
 
-/// Adds an event, so that no empty line remains where an image has been taken out.
+/// Appends an event, but drops the empty lines and paragraphs that extracted images leave behind.
 fn push<'a>(events: &mut Vec<Event<'a>>, event: Event<'a>) {
     let is_end = event == Event::End(TagEnd::Paragraph);
     let is_blank = match &event {
@@ -1029,7 +1042,7 @@ fn in_colour<'e>(event: Event<'e>, roles: &CaptionRoles) -> Event<'e> {
     }
 }
 
-/// Changes the target of a link to the address of its page.
+/// Replaces the target of a link to a slide with the file name of its page.
 fn to_page<'e>(event: Event<'e>, captions: &Captions<'_>) -> Event<'e> {
     let Event::Start(Tag::Link {
         link_type,
@@ -1054,7 +1067,7 @@ fn to_page<'e>(event: Event<'e>, captions: &Captions<'_>) -> Event<'e> {
     })
 }
 
-/// What to write instead of a tag that people know from HTML.
+/// Returns a hint on what to write instead of a common HTML tag.
 fn instead_of(tag: &str) -> Option<&'static str> {
     let tag = tag.trim_start();
     if tag.starts_with("<!--") || tag.contains("aside") && tag.contains("notes") {
@@ -1078,8 +1091,8 @@ fn instead_of(tag: &str) -> Option<&'static str> {
     })
 }
 
-/// The class of an opening tag if it has exactly the form `<span class='…'>`. A word processor may
-/// have replaced the quotation marks.
+/// Returns the class of an opening tag that has exactly the form `<span class='…'>`. A word
+/// processor may have replaced the quotation marks.
 fn span_class(tag: &str) -> Option<&str> {
     let value = tag
         .strip_prefix("<span ")?

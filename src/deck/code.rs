@@ -1,4 +1,4 @@
-//! Turns a line of a protocol into HTML.
+//! Highlights the syntax of a protocol line as HTML.
 //!
 //! Colours come from plain elements, to keep pages small: `<b>` is a keyword, `<i>` quoted text,
 //! `<em>` a comment, `<u>` a label. Roles have the same colours as in captions.
@@ -8,7 +8,8 @@ use crate::protocol::words::{Colour, colours};
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The line at `range` as HTML. `class_of` finds the class of a role by its name or its plural.
+/// Renders the line at `range` as HTML. `class_of` returns the CSS class of a role, given its name
+/// or its plural.
 pub fn coloured<'c>(
     source: &Arc<Source>,
     range: Range<usize>,
@@ -22,8 +23,8 @@ pub fn coloured<'c>(
         let (before, written) = (&text[at..part.start], &text[part.clone()]);
         at = part.end;
         if colour == Colour::Label {
-            // Labels are moved to the end of their line by the style, so the space before them does
-            // not matter. `off` behind a label is for authors.
+            // The stylesheet moves labels to the end of their line, so the space before them does
+            // not matter. The `@` and an `off` after the label are for authors only.
             let name = written[1..].split(' ').next().unwrap_or_default();
             html.push_str(&format!("{} <u>{name}</u>", escaped(before.trim_end())));
             continue;
@@ -46,7 +47,7 @@ pub fn coloured<'c>(
     html
 }
 
-/// A text as HTML.
+/// Escapes a text for the content of an element. Quotation marks stay, so attributes need more.
 pub fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;")
 }

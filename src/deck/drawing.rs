@@ -1,5 +1,5 @@
-//! Turns an SVG by an author into one that stands alone: the photos that it links become part of
-//! it, because browsers load nothing for an image.
+//! Makes an author's SVG self-contained by embedding the raster images that it links to, because
+//! browsers load no resources for an SVG in an `<img>`.
 
 use crate::deck::photo;
 use percent_encoding::percent_decode_str;
@@ -9,20 +9,20 @@ use svg::parser::{Event, Parser};
 
 /// The namespace of SVG.
 const SVG: &str = "http://www.w3.org/2000/svg";
-/// The size that browsers give to an SVG that does not say its own.
+/// The size that browsers give to an SVG that does not declare one.
 const SIZE: (f64, f64) = (300.0, 150.0);
 
-/// An SVG that stands alone.
+/// A self-contained SVG.
 pub struct Drawing {
     /// Its text.
     pub text: String,
     /// Its width and height in pixels.
     pub size: (f64, f64),
-    /// The addresses of photos that are not among the files of the deck.
+    /// The URLs of linked images that are not among the files of the deck.
     pub missing: Vec<String>,
 }
 
-/// Reads the SVG at `path`. `None` if this is no SVG.
+/// Parses the SVG at `path`, and embeds its linked images. Returns `None` if `text` is not SVG.
 pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option<Drawing> {
     let text = text.trim_start_matches('\u{FEFF}');
     let mut tags = Parser::new(text).filter_map(|event| match event {
@@ -49,7 +49,7 @@ pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option
     }
 
     let mut drawing = Drawing {
-        // Git gives a drawing CRLF on Windows. XML ignores that, and so must the page.
+        // Git may check an SVG out with CRLF on Windows. The page must be the same everywhere.
         text: text.replace("\r\n", "\n"),
         size: size(&attributes),
         missing: vec![],
@@ -84,13 +84,13 @@ pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option
     Some(drawing)
 }
 
-/// The photo that a drawing links, as a `data:` address. Drawing programs often write where it was
-/// on the machine of the author, so a file of the same name will do.
+/// Returns the image that an SVG links to, as a `data:` URL. Drawing programs often write its
+/// absolute path on the author's machine, so any file of the same name will do.
 fn linked(address: &str, drawing: &str, files: &BTreeMap<String, Vec<u8>>) -> Option<String> {
     let address =
         photo::composed(&percent_decode_str(address).decode_utf8_lossy()).replace('\\', "/");
 
-    // An address is relative to the folder of the drawing.
+    // A URL is relative to the folder of the SVG.
     let mut folders: Vec<&str> = drawing.split('/').collect();
     folders.pop();
     for part in address.split('/') {
@@ -109,7 +109,7 @@ fn linked(address: &str, drawing: &str, files: &BTreeMap<String, Vec<u8>>) -> Op
     photo::address(bytes)
 }
 
-/// The width and height of an SVG with these attributes.
+/// Returns the size of an SVG: its `width` and `height`, or else that of its `viewBox`.
 fn size(attributes: &Attributes) -> (f64, f64) {
     let own = |name: &str| attributes.get(name).and_then(|value| length(value));
     if let Some(size) = own("width").zip(own("height")) {

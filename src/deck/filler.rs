@@ -1,14 +1,14 @@
-//! Characters that make the Markdown parser read a text as its author meant it, and that disappear
-//! again. They are control characters, which a deck cannot contain.
+//! Filler characters, which are inserted to steer the Markdown parser and removed afterwards. They
+//! are control characters, which a deck cannot contain.
 
 use std::borrow::Cow;
 
-/// Counts as a letter.
+/// The parser treats this as a letter: it is neither whitespace nor punctuation.
 pub const LETTER: char = '\u{2}';
-/// Counts as a space, but not as an indentation.
+/// The parser treats this form feed as whitespace, but not as indentation.
 pub const SPACE: char = '\u{c}';
 
-/// Removes these characters.
+/// Removes all filler characters.
 pub fn clean(text: &str) -> Cow<'_, str> {
     if text.contains([LETTER, SPACE]) {
         Cow::Owned(text.replace([LETTER, SPACE], ""))

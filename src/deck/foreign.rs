@@ -1,7 +1,7 @@
-//! Turns the markup of other programs for slides into warnings, and removes their speaker notes.
+//! Warns about the markup of other slide tools, and removes their speaker notes.
 //!
-//! Only a block that says it is hidden is removed. Anything that could also be ordinary text, such
-//! as a line that begins with `Note:`, stays on the slide and gets a warning.
+//! Only a block that is explicitly hidden is removed. Anything that could also be ordinary text,
+//! such as a line that begins with `Note:`, stays on the slide and gets a warning.
 
 use crate::deck::filler::{LETTER, SPACE};
 use crate::deck::pasted::CodeFence;
@@ -12,18 +12,18 @@ use std::ops::Range;
 
 /// Markup that does not do what its author expects.
 pub struct Warning {
-    /// Its position in the text.
+    /// Its range in the text.
     pub range: Range<usize>,
     /// What readers get instead.
     pub message: String,
-    /// What to write.
+    /// A hint on what to write instead.
     pub help: &'static str,
 }
 
 /// The classes of the blocks that Pandoc and Quarto keep from the audience.
 const HIDDEN: [&str; 4] = ["notes", "speaker-notes", "hidden", "content-hidden"];
 
-/// What to do with a text for the speaker.
+/// The hint for a text that seems to be meant for the speaker.
 pub const MOVE_NOTES: &str = "if it is for the speaker, move it to the column `notes`";
 const LIKE_NOTES: &str = "if it is for the speaker, move it to the column `notes`; if it is for \
                           readers, write it in bold: `**Note:**`";
@@ -34,7 +34,7 @@ const HIDE: &str =
 const PAUSE: &str = "remove it; with 1 in the column `onebyone`, points appear one by one";
 
 /// Replaces the hidden blocks of a text, such as `::: notes`, with spaces, so that everything else
-/// keeps its position. Warns about them, and about other blocks whose marks are ignored.
+/// keeps its offset. Warns about them, and about other blocks whose fences are ignored.
 pub fn without_notes(text: &str) -> (Cow<'_, str>, Vec<Warning>) {
     if !text.contains(":::") {
         return (text.into(), Vec::new());
@@ -72,7 +72,7 @@ pub fn without_notes(text: &str) -> (Cow<'_, str>, Vec<Warning>) {
     (public.into(), warnings)
 }
 
-/// Whether a block with these attributes is hidden: `notes`, or `{#id .notes}`.
+/// Returns whether a block with these attributes is hidden: `notes`, or `{#id .notes}`.
 fn is_hidden(attributes: &str) -> bool {
     let attributes = attributes.to_lowercase();
     // Quarto hides such a block only in some formats.
@@ -109,7 +109,7 @@ fn about_block(range: Range<usize>, is_hidden: bool) -> Warning {
     }
 }
 
-/// Checks the line in which running text begins at `start`, if nothing stands before that.
+/// Checks for foreign markup that applies to a whole line, if `start` is at the beginning of one.
 pub fn at_line_start(text: &str, start: usize) -> Option<Warning> {
     let before = text[..start].trim_end_matches([' ', '>', LETTER, SPACE]);
     if !before.is_empty() && !before.ends_with('\n') {
@@ -147,21 +147,22 @@ pub fn at_line_start(text: &str, start: usize) -> Option<Warning> {
     Some(shown_as_typed(start..start + line.len(), meaning, help))
 }
 
-/// Whether a line begins with a class of remark, such as `.center[`.
+/// Returns whether a line begins with a class of the slide tool remark, such as `.center[`.
 fn is_class(line: &str) -> bool {
     let is_part = |sign: char| sign.is_ascii_alphanumeric() || ".-".contains(sign);
     let name = line.strip_prefix('.').and_then(|rest| rest.split_once('['));
     name.is_some_and(|(name, _)| name.starts_with(char::is_alphabetic) && name.chars().all(is_part))
 }
 
-/// Whether a line is the second one of a table, in which `--` has become a dash.
+/// Returns whether a line is the delimiter row of a table, in which autocorrection has turned `--`
+/// into a dash.
 fn is_corrected_rule(line: &str) -> bool {
     line.chars().all(|sign| "|-–—: ".contains(sign))
         && line.contains('|')
         && line.contains(['–', '—'])
 }
 
-/// Marks within a line, with what they mean elsewhere and what to write instead.
+/// Inline markup, with its meaning in other tools and a hint on what to write instead.
 const INLINE: [(&[&str], &str, &str); 5] = [
     (
         &["\\note{", "\\note[", "{.notes", "::: notes", "<aside"],
@@ -183,9 +184,10 @@ const INLINE: [(&[&str], &str, &str); 5] = [
     ),
 ];
 
-/// Checks a range of running text.
+/// Checks a range of running text for foreign inline markup.
 pub fn in_text(text: &str, range: Range<usize>) -> impl Iterator<Item = Warning> {
     let bytes = text.as_bytes();
+    // All markup begins with one of these ASCII characters, so each offset is a character boundary.
     let starts = range.filter(|at| matches!(bytes[*at], b'\\' | b'{' | b':' | b'<' | b'='));
 
     starts.filter_map(move |at| {
@@ -204,8 +206,8 @@ pub fn in_text(text: &str, range: Range<usize>) -> impl Iterator<Item = Warning>
     })
 }
 
-/// The lines such as `[1]: Lamport1978` that no link refers to. Markdown takes them for addresses,
-/// and shows nothing of them.
+/// Returns the lines such as `[1]: Lamport1978` that no link refers to. Markdown takes them for
+/// link definitions, and does not show them.
 pub fn unused_links(text: &str, definitions: &RefDefs<'_>) -> Vec<Range<usize>> {
     if definitions.iter().next().is_none() {
         return Vec::new();
@@ -218,6 +220,7 @@ pub fn unused_links(text: &str, definitions: &RefDefs<'_>) -> Vec<Range<usize>> 
 
     let mut lines: Vec<Range<usize>> = definitions
         .iter()
+        // The definition itself is one mention.
         .filter(|(label, _)| mentions.get(&label.to_lowercase()) == Some(&1))
         // People write comments as `[//]: # (text)`.
         .filter(|(_, definition)| !matches!(&*definition.dest, "" | "#"))
@@ -227,7 +230,7 @@ pub fn unused_links(text: &str, definitions: &RefDefs<'_>) -> Vec<Range<usize>> 
     lines
 }
 
-/// The length of the `==highlight==` with which `rest` begins. A comparison is none.
+/// Returns the length of the `==highlight==` with which `rest` begins. A comparison does not count.
 fn highlight(before: &str, rest: &str) -> Option<usize> {
     let inner = rest.strip_prefix("==")?;
     let is_apart = before.is_empty() || before.ends_with(char::is_whitespace);

@@ -1,20 +1,20 @@
-//! Turns formulas in LaTeX into MathML, which browsers draw and screen readers read.
+//! Converts LaTeX formulas to MathML, which both browsers and screen readers understand.
 
 use math_core::{LatexToMathML, MathDisplay};
 use std::ops::Range;
 
-/// The maximum length of a formula, in bytes. The parser calls itself for every nested part.
+/// The maximum length of a formula, in bytes. It bounds the depth of the recursive parser.
 const BYTES_MAX: usize = 1_000;
 
-/// What is wrong with a formula.
+/// An error in a formula.
 pub struct WrongFormula {
-    /// The range of the mistake in the formula.
+    /// The range of the error in the formula.
     pub range: Range<usize>,
-    /// What is wrong.
+    /// The error message.
     pub message: String,
 }
 
-/// A formula as MathML, within a line or on a line of its own.
+/// Converts a formula to inline or block MathML.
 pub fn mathml(latex: &str, display: MathDisplay) -> Result<String, WrongFormula> {
     let whole = 0..latex.len();
     if latex.len() > BYTES_MAX {
@@ -28,6 +28,7 @@ pub fn mathml(latex: &str, display: MathDisplay) -> Result<String, WrongFormula>
     match LatexToMathML::default().convert_with_local_state(latex, display) {
         Ok(made) => Ok(made.mathml),
         Err(error) => {
+            // Callers slice with this range, so use the library's only if it is valid.
             let range = latex
                 .get(error.0.clone())
                 .map_or(whole, |_| error.0.clone());
@@ -39,14 +40,15 @@ pub fn mathml(latex: &str, display: MathDisplay) -> Result<String, WrongFormula>
     }
 }
 
-/// A message of the library in the form of ours: `Unknown command "\x".` is "unknown command `\x`".
+/// Converts a message of the library to our style: `Unknown command "\x".` becomes "unknown command
+/// `\x`".
 fn in_our_words(message: &str) -> String {
     let message = message.trim_end_matches('.').replace('"', "`");
     let (first, rest) = message.split_at(message.chars().next().map_or(0, char::len_utf8));
     first.to_lowercase() + rest
 }
 
-/// The characters of a formula, for a text without markup.
+/// Returns the characters of a formula without markup.
 pub fn plain(mathml: &str) -> String {
     let texts = mathml.split('<').filter_map(|part| part.split_once('>'));
     let text: String = texts.map(|(_, text)| text).collect();

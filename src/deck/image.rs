@@ -1,5 +1,5 @@
-//! Turns the name of an image into an `<img>` that contains the image, so that a page remains a
-//! single file.
+//! Loads an image of a deck into an `<img>` with a `data:` URL, so that a page remains a single
+//! file.
 //!
 //! An SVG in an `<img>` cannot run scripts or load anything.
 
@@ -12,7 +12,7 @@ use base64::prelude::BASE64_STANDARD;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// The endings of images that all browsers show.
+/// The file extensions of images that all browsers show.
 pub const ENDINGS: [&str; 7] = ["avif", "gif", "jpeg", "jpg", "png", "svg", "webp"];
 
 /// The maximum size of an image file, in bytes.
@@ -22,9 +22,9 @@ pub const TOTAL_BYTES_MAX: usize = 64 << 20;
 /// The maximum number of folders between the folder of a deck and an image.
 pub const DEPTH_MAX: usize = 8;
 
-/// The maximum width and height that a screen can make use of, in pixels.
+/// The width or height in pixels above which an image gets a warning: no screen can use more.
 const PIXELS_MAX: usize = 4_000;
-/// The maximum size that opens without a delay, in bytes.
+/// The size in bytes above which an image gets a warning, because its slide opens slowly.
 const BYTES_MAX: usize = 2_000_000;
 
 /// An image for a page.
@@ -32,13 +32,12 @@ pub struct Image {
     address: String,
     width: usize,
     height: usize,
-    /// What is odd about the image, and what to do about it.
+    /// Warnings about the image, each with a hint.
     pub advice: Vec<(String, &'static str)>,
 }
 
 impl Image {
-    /// Finds the image called `name` among the files of a deck. If that fails, returns what is
-    /// wrong and a remedy.
+    /// Loads the image `name` from the files of a deck, or returns an error message and a hint.
     pub fn read(name: &str, files: &BTreeMap<String, Vec<u8>>) -> Result<Image, (String, Help)> {
         let path = photo::composed(&name.replace("%20", " ")).replace('\\', "/");
         let path = path.trim_start_matches("./");
@@ -57,7 +56,7 @@ impl Image {
         })
     }
 
-    /// The image as HTML. `described` says what it shows.
+    /// Returns an `<img>` element with the alt text `description`.
     pub fn html(&self, described: &str) -> String {
         let Image {
             address,
@@ -69,7 +68,8 @@ impl Image {
         format!("<img src=\"{address}\" alt=\"{described}\" width=\"{width}\" height=\"{height}\">")
     }
 
-    /// The CSS properties of an element that has the image as its background, in its proportions.
+    /// Returns the CSS declarations that make the image an element's background, with its aspect
+    /// ratio.
     pub fn background(&self) -> String {
         let Image {
             address,
@@ -81,7 +81,8 @@ impl Image {
     }
 }
 
-/// The image at `path`, which is called `name` in the text.
+/// Returns the contents of the image at the normalized `path`. Errors use `name`, as the author
+/// wrote it.
 fn find<'f>(
     name: &str,
     path: &str,
@@ -122,7 +123,7 @@ fn find<'f>(
     })
 }
 
-/// Whether a file is named like an image that browsers can show.
+/// Returns whether a file has the extension of an image that browsers can show.
 pub fn is_image(path: &str) -> bool {
     let ending = path.rsplit('.').next().unwrap_or_default().to_lowercase();
     ENDINGS.contains(&ending.as_str())
@@ -131,7 +132,7 @@ pub fn is_image(path: &str) -> bool {
 /// The subtype of the media type of an SVG.
 const DRAWING: &str = "svg+xml";
 
-/// An image and what is inside it.
+/// An image with its format and size.
 struct SizedImage<'a> {
     /// The subtype of its media type.
     kind: &'static str,
@@ -140,11 +141,11 @@ struct SizedImage<'a> {
     /// Its size in pixels.
     width: usize,
     height: usize,
-    /// The photos that a drawing should contain and does not.
+    /// The images that an SVG links to and the deck does not have.
     missing: Vec<String>,
 }
 impl SizedImage<'_> {
-    /// What is odd about the image `name`, and what to do about it.
+    /// Returns the warnings about the image `name`, each with a hint.
     fn advice(&self, name: &str) -> Vec<(String, &'static str)> {
         let mut advice: Vec<_> = self
             .missing
@@ -175,6 +176,8 @@ impl SizedImage<'_> {
     }
 }
 
+/// Detects the format and size of an image from its contents. Returns `None` if it is no supported
+/// image.
 fn measured<'a>(
     bytes: &'a [u8],
     path: &str,

@@ -1,5 +1,5 @@
-//! Turns the text of a cell into what a Markdown parser should see, and positions in it back into
-//! positions in the cell.
+//! Prepares the text of a cell for the Markdown parser, and maps offsets in the result back to the
+//! cell.
 //!
 //! A cell may be a single line, so `<br>` ends a line. The rules of Markdown also need some help:
 //!
@@ -10,9 +10,8 @@
 //! - An address on the web is a link only between `<` and `>`, and people just type it.
 //! - In a title, nothing begins a list or a table: `1. Introduction` is just that.
 //!
-//! Where characters decide this, we put characters between them that the parser takes for a letter
-//! or for a space, and remove them from the result. They are control characters, which a deck
-//! cannot contain.
+//! Where neighbouring characters decide this, we insert filler characters that the parser takes for
+//! a letter or a space, and remove them from the result.
 
 use crate::deck::filler::SPACE;
 use crate::deck::pasted::{self, CodeFence};
@@ -24,16 +23,16 @@ use std::ops::Range;
 const LETTER_THEN_SPACE: &str = "\u{2}\u{c}";
 const SPACE_THEN_LETTER: &str = "\u{c}\u{2}";
 
-/// A text for the parser.
+/// The text of a cell, prepared for the parser.
 pub struct Markdown {
     /// The text.
     pub text: String,
-    /// The positions of the characters that we have added.
+    /// The offsets in `text` of all inserted bytes, in ascending order.
     added: Vec<usize>,
 }
 
 impl Markdown {
-    /// The text of a cell for the parser.
+    /// Prepares a cell that may have several lines and blocks.
     pub fn of(cell: &str) -> Markdown {
         let lines = lines_of(cell);
         let lines = pasted::with_formulas(&lines);
@@ -53,7 +52,7 @@ impl Markdown {
         markdown
     }
 
-    /// The text of a cell that is a single line, such as a title.
+    /// Prepares a cell that is a single line, such as a title.
     pub fn line(cell: &str) -> Markdown {
         let mut markdown = Markdown::empty(cell.len());
         // A line that begins with a letter is not a list, a quotation or a heading.
@@ -69,7 +68,7 @@ impl Markdown {
         }
     }
 
-    /// Adds these lines, with everything that helps the parser.
+    /// Appends source text, with fillers around the asterisks and dollar signs that need them.
     fn read(&mut self, lines: &str) {
         let (mut word_end, mut has_variables) = (0, false);
         let mut done = 0;
@@ -80,7 +79,7 @@ impl Markdown {
             let before = lines[..start].chars().next_back();
             let after = lines[end..].chars().next();
 
-            // A word is looked at once, at its first dollar sign.
+            // Scan each word only once, at its first dollar sign.
             if sign == "$" && start >= word_end {
                 (word_end, has_variables) = variables_of(lines, start);
             }
@@ -102,7 +101,7 @@ impl Markdown {
         self.copy(lines, done..lines.len());
     }
 
-    /// Adds a part of the lines, in which addresses become links.
+    /// Appends a part of `lines`, and turns bare URLs into links.
     fn copy(&mut self, lines: &str, part: Range<usize>) {
         let mut done = part.start;
 
@@ -117,13 +116,14 @@ impl Markdown {
         self.text.push_str(&lines[done..part.end]);
     }
 
+    /// Appends characters that are not in the cell, and records their offsets.
     fn add(&mut self, characters: &str) {
         let at = self.text.len();
         self.added.extend(at..at + characters.len());
         self.text.push_str(characters);
     }
 
-    /// The position in the cell of a position in the text.
+    /// Converts an offset in the prepared text to the offset in the cell.
     pub fn in_cell(&self, at: usize) -> usize {
         at - self.added.partition_point(|added| *added < at)
     }
@@ -132,10 +132,10 @@ impl Markdown {
 /// The ways to write a line break in HTML.
 const BREAKS: [&str; 3] = ["<br>", "<br/>", "<br />"];
 
-/// A cell in which each `<br>` that ends a line is a line break. All positions stay the same.
+/// Replaces each `<br>` that ends a line with a line break. All offsets stay the same.
 ///
-/// If the cell has lines of its own, a `<br>` may be part of a table cell or of code. There it ends
-/// a line only among points or marks that are written on one line.
+/// If the cell has real newlines, a `<br>` may be part of a table cell or of code. Then it ends a
+/// line only where list items or block fences are written on one line.
 pub fn lines_of(cell: &str) -> Cow<'_, str> {
     if !cell.contains('\n') || !cell.contains("<br") {
         return with_line_breaks(cell);
@@ -154,7 +154,7 @@ pub fn lines_of(cell: &str) -> Cow<'_, str> {
     Cow::Owned(lines.collect())
 }
 
-/// Whether a line begins with the marker of a point, or with the `:::` of Pandoc.
+/// Returns whether a line begins with a list marker, or with Pandoc's `:::`.
 fn begins_block(line: &str) -> bool {
     let marker = line.split_whitespace().next().unwrap_or_default();
     let is_number = |digits: &str| digits.parse::<u32>().is_ok();
@@ -163,7 +163,8 @@ fn begins_block(line: &str) -> bool {
         || marker.starts_with(":::")
 }
 
-/// A cell with the same meaning as a text that an author can edit line by line.
+/// Returns a cell for editing line by line: `<br>` becomes a newline, unless the cell already has
+/// newlines.
 pub fn with_newlines(cell: &str) -> String {
     if cell.contains('\n') {
         return cell.to_string();
@@ -186,8 +187,8 @@ pub fn with_line_breaks(text: &str) -> Cow<'_, str> {
     )
 }
 
-/// Replaces the no-break spaces around the sign of an item, which a word processor has written,
-/// with ordinary ones of the same length in bytes: only then does the sign begin a list.
+/// Replaces the no-break spaces that word processors put around list markers with ordinary spaces
+/// of the same length in bytes. Otherwise, the marker would not begin a list.
 fn with_plain_marks(lines: &str) -> Cow<'_, str> {
     if !lines.contains(NO_BREAK_SPACE) {
         return Cow::Borrowed(lines);
@@ -207,12 +208,13 @@ fn with_plain_mark(line: &str) -> String {
     let after = after
         .strip_prefix(signs)
         .and_then(|it| it.strip_prefix([' ', NO_BREAK_SPACE]));
+    // A no-break space has two bytes in UTF-8, so it becomes two spaces.
     let (mark, rest) = line.split_at(line.len() - after.unwrap_or(line).len());
     mark.replace(NO_BREAK_SPACE, "  ") + rest
 }
 
-/// What to add on both sides of asterisks. Between a letter without spaces around it and
-/// punctuation, the punctuation should count as a letter too.
+/// Returns the fillers to insert before and after asterisks. Between an East Asian letter and
+/// punctuation, the punctuation has to count as a letter too.
 fn beside_asterisks(before: Option<char>, after: Option<char>) -> (&'static str, &'static str) {
     if before.is_some_and(is_unspaced) && after.is_some_and(is_punctuation) {
         ("", LETTER_THEN_SPACE)
@@ -223,7 +225,7 @@ fn beside_asterisks(before: Option<char>, after: Option<char>) -> (&'static str,
     }
 }
 
-/// Whether a letter has no spaces around its words.
+/// Returns whether a letter belongs to a script without spaces between words.
 fn is_unspaced(letter: char) -> bool {
     // From here on, Unicode has the scripts of East Asia.
     letter >= '\u{2E80}' && letter.is_alphanumeric()
@@ -233,8 +235,8 @@ fn is_punctuation(letter: char) -> bool {
     !letter.is_alphanumeric() && !letter.is_whitespace()
 }
 
-/// What to add on both sides of a dollar sign: before a digit, it cannot end a formula, and after a
-/// letter or a digit, it cannot begin one.
+/// Returns the fillers to insert before and after a dollar sign: before a digit, it must not end a
+/// formula, and after a letter or a digit, it must not begin one.
 fn beside_dollar(before: Option<char>, after: Option<char>) -> (&'static str, &'static str) {
     let is_price = after.is_some_and(|after| after.is_ascii_digit());
     let is_end = before.is_some_and(|before| before.is_ascii_alphanumeric());
@@ -244,9 +246,9 @@ fn beside_dollar(before: Option<char>, after: Option<char>) -> (&'static str, &'
     )
 }
 
-/// Whether the dollar signs in the word around `at` begin variables of a shell, as in
-/// `$HOME/$USER`: each is followed by a name, and none but the first by anything that could end a
-/// formula before it. Also returns where the word ends.
+/// Returns the end of the word around `offset`, and whether its dollar signs begin shell variables,
+/// as in `$HOME/$USER`: there are several, each is followed by a name, and all but the first come
+/// after a separator, which would not end a formula.
 fn variables_of(text: &str, at: usize) -> (usize, bool) {
     let start = at
         - text[..at]
@@ -274,8 +276,8 @@ fn variables_of(text: &str, at: usize) -> (usize, bool) {
     (end, n_variables > 1)
 }
 
-/// Whether the dollar sign at this range of a text for the parser can neither begin nor end a
-/// formula.
+/// Returns whether the dollar sign at `range` of a prepared text has fillers on both sides, so that
+/// it can neither begin nor end a formula.
 pub fn is_plain_dollar(text: &str, range: Range<usize>) -> bool {
     text[..range.start].ends_with(SPACE) && text[range.end..].starts_with(SPACE)
 }

@@ -1,9 +1,9 @@
 //! Gives each page a name that it keeps when rows are inserted or moved.
 //!
-//! A slide with a number of its own is called by it: `16.html`. Any other has the name of its
-//! scene. Without a scene, in scripts without Latin letters, and if a deck has templates or scripts
-//! for an earlier version, it is called by the number that Synod gives it. Headlines name no pages:
-//! whoever corrects one would break the links to its page.
+//! A slide with an explicit number is named after it: `16.html`. Any other is named after its
+//! scene. Without a scene, if the name has no Latin letters, and if a deck has templates or scripts
+//! for an earlier version, the page has the number that Synod assigns. Headlines are not used,
+//! because correcting one would break the links to its page.
 
 use std::collections::BTreeMap;
 use unicode_normalization::UnicodeNormalization;
@@ -19,25 +19,26 @@ const TAKEN: [&str; 9] = [
 /// The names that have been given to the pages of a deck.
 #[derive(Debug)]
 pub struct PageNames {
-    /// How many pages have each name; all but the first have a number behind it.
+    /// How many pages have each name. All but the first get a numeric suffix.
     given: BTreeMap<String, usize>,
 }
 
 impl PageNames {
-    /// No names yet.
+    /// Creates a set in which only the reserved names are taken.
     pub fn new() -> PageNames {
         PageNames {
             given: TAKEN.map(|name| (name.to_string(), 1)).into(),
         }
     }
 
-    /// A name for a page that is about this. `None` if no Latin letter is in it.
+    /// Returns an unused page name that is derived from `text`, or `None` if that has no Latin
+    /// letter.
     pub fn give(&mut self, about: &str) -> Option<String> {
         let name = short(about)?;
 
         let mut count = self.given.get(&name).map_or(1, |count| count + 1);
         let mut unique = name.clone();
-        // Another scene may have such a name of its own.
+        // A name with a suffix may already be taken, for example by a scene `lock-2`.
         while count > 1 {
             unique = format!("{name}-{count}");
             if !self.given.contains_key(&unique) {
@@ -52,7 +53,8 @@ impl PageNames {
     }
 }
 
-/// The first words of a text in small Latin letters, with dashes between them.
+/// Returns the first words of a text in lower-case ASCII, joined by dashes, without tags and
+/// accents.
 fn short(text: &str) -> Option<String> {
     let plain: String = text
         .split('<')
@@ -81,7 +83,7 @@ fn short(text: &str) -> Option<String> {
         }
     }
 
-    // Numbers are the names of other pages.
+    // A name of only digits could collide with a numbered page.
     name.contains(|letter: char| letter.is_ascii_alphabetic())
         .then_some(name)
 }

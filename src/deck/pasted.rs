@@ -1,31 +1,31 @@
-//! Turns what people paste from other programs into the Markdown that they meant: points from
-//! PowerPoint and Word, formulas from Moodle and LaTeX, and columns as other programs for slides
-//! write them.
+//! Converts text that is pasted from other programs to Markdown: bullets from PowerPoint and Word,
+//! formulas from Moodle and LaTeX, and the column syntax of other slide tools.
 //!
-//! Every character keeps its position, so that mistakes are found where they were written.
+//! Every replacement has the same length in bytes, so that errors point to the right place.
 
 use crate::deck::filler::{LETTER, SPACE};
 use crate::table::cells::NO_BREAK_SPACE;
 use std::borrow::Cow;
 
-/// The signs with which other programs begin a point.
+/// The bullets of other programs. The last three are private-use characters, by which Office refers
+/// to the fonts Symbol and Wingdings.
 const SIGNS: &str = "•◦▪▫‣⁃●○■□➢·\u{f0b7}\u{f0a7}\u{f0d8}";
-/// Signs that only begin a point if there are several, because a single one also stands before a
-/// name or a thought.
+/// Dashes count as bullets only if several lines begin with one, because a single dash may also
+/// introduce an attribution or an aside.
 const DASHES: &str = "–—";
-/// The third sign of Word is a letter, with a tab after it.
+/// One of Word's bullets is the letter `o`, followed by a tab.
 const WORD: &str = "o\t";
 
-/// Begins a column. No text contains this character.
+/// Marks the start of a column. A deck cannot contain this control character.
 pub const COLUMN: char = '\u{4}';
 
-/// A line as Markdown.
+/// A line that has been converted to Markdown.
 pub struct Line<'a> {
-    /// By how many points it is inside others.
+    /// Its nesting depth in a list.
     pub depth: usize,
-    /// The text, of the same length.
+    /// The text, with the same length in bytes as the original.
     pub text: Cow<'a, str>,
-    /// Whether it stands for itself, with an empty line before and after it.
+    /// Whether it needs an empty line before and after it.
     pub is_apart: bool,
 }
 impl<'a> Line<'a> {
@@ -38,7 +38,7 @@ impl<'a> Line<'a> {
     }
 }
 
-/// Follows a text line by line to tell which lines are fenced code.
+/// Tracks, line by line, whether a text is inside a fenced code block.
 #[derive(Default)]
 pub struct CodeFence {
     /// The character and the length of the fence that is open.
@@ -46,7 +46,7 @@ pub struct CodeFence {
 }
 
 impl CodeFence {
-    /// Whether the next line is code, or a fence around it.
+    /// Advances past `line`, and returns whether it is code or a fence.
     pub fn contains(&mut self, line: &str) -> bool {
         let line = line.trim_start();
         let Some(sign) = line.chars().next().filter(|sign| matches!(sign, '`' | '~')) else {
@@ -67,7 +67,7 @@ impl CodeFence {
     }
 }
 
-/// The lines of a text as Markdown.
+/// Converts the bullets and column markers of a text, line by line.
 pub fn lines(text: &str) -> Vec<Line<'_>> {
     let has_dashes = text.lines().filter(|line| is_point(line, DASHES)).count() > 1;
     let signs = if has_dashes {
@@ -75,7 +75,8 @@ pub fn lines(text: &str) -> Vec<Line<'_>> {
     } else {
         SIGNS.to_string()
     };
-    // Each program has a sign of its own for the points inside a point.
+    // Programs use a different bullet on each level, so the order in which the bullets first appear
+    // gives their depth.
     let mut levels: Vec<char> = Vec::new();
     let mut fence = CodeFence::default();
 
@@ -112,22 +113,23 @@ pub fn lines(text: &str) -> Vec<Line<'_>> {
         .collect()
 }
 
-/// Whether a line begins with one of these signs and a space.
+/// Returns whether a line begins with one of `bullets` and a space.
 fn is_point(line: &str, signs: &str) -> bool {
     let mut letters = line.chars();
     letters.next().is_some_and(|sign| signs.contains(sign))
         && letters.next().is_some_and(char::is_whitespace)
 }
 
-/// The same point with the sign that Markdown knows.
+/// Replaces the bullet of a line with `- `, and pads with fillers to keep its length. `trimmed` is
+/// the line without indentation.
 fn point(line: &str, words: &str, sign: char) -> String {
     let text = words[sign.len_utf8()..].trim_start_matches([' ', '\t', NO_BREAK_SPACE]);
     let fill = line.len() - text.len() - 2;
     format!("- {}{text}", SPACE.to_string().repeat(fill))
 }
 
-/// A line that only separates columns, in the ways of Slidev (`::right::`) and Pandoc
-/// (`::: {.column}`). What only surrounds the columns becomes an empty line.
+/// Converts a column marker of Slidev (`::right::`) or Pandoc (`::: {.column}`). Any other `:::`
+/// line becomes blank. Returns `None` for ordinary lines.
 fn column(line: &str) -> Option<String> {
     let mark = line.trim();
     let is_slidev = matches!(mark, "::left::" | "::right::");
@@ -141,8 +143,8 @@ fn column(line: &str) -> Option<String> {
     Some(sign.to_string().repeat(line.len() - end.len()) + end)
 }
 
-/// Replaces `\(…\)` and `\[…\]` around formulas by the dollar signs of Markdown. Elsewhere, they
-/// are brackets that have no other meaning.
+/// Replaces `\(…\)` and `\[…\]` around formulas with Markdown's dollar signs. Around anything else,
+/// they are just escaped brackets.
 pub fn with_formulas(text: &str) -> Cow<'_, str> {
     let mut made = String::new();
     let mut done = 0;
@@ -164,7 +166,7 @@ pub fn with_formulas(text: &str) -> Cow<'_, str> {
     made.into()
 }
 
-/// The formula at the beginning of a text, with dollar signs, and its length.
+/// Converts the formula at the start of `text` to dollar signs, and returns it with its length.
 fn formula(text: &str) -> Option<(String, usize)> {
     let (end, sign) = match text.get(..2)? {
         r"\(" => (r"\)", "$"),
@@ -177,11 +179,13 @@ fn formula(text: &str) -> Option<(String, usize)> {
         .split(|c: char| !c.is_ascii_alphabetic())
         .any(|word| word.len() > 2);
 
+    // Words without any LaTeX syntax are prose in brackets, such as `\(see below\)`.
     if inner.trim().is_empty() || has_words && !inner.contains(['\\', '^', '_']) {
         return None;
     }
 
-    // Markdown wants the sign directly before and after the formula.
+    // Markdown needs the dollar signs directly around the formula, so the padding goes outside.
+    // Each original delimiter has two bytes.
     let fill = |length: usize| LETTER.to_string().repeat(length + 2 - sign.len());
     let before = inner.len() - inner.trim_start().len();
     let after = inner.len() - inner.trim_end().len();

@@ -1,16 +1,16 @@
-//! Measures photos, and turns them into addresses that contain them.
+//! Detects the format and size of raster images, and encodes them as `data:` URLs.
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use imagesize::{Compression, ImageType};
 use unicode_normalization::UnicodeNormalization;
 
-/// A name as keyboards write it. In names of files, macOS writes `ö` as two characters.
+/// Normalizes a file name to NFC, as keyboards type it. macOS stores `ö` as two characters.
 pub fn composed(name: &str) -> String {
     name.nfc().collect()
 }
 
-/// A photo as a `data:` address. `None` if it is not one.
+/// Encodes a raster image as a `data:` URL. Returns `None` if the format is not supported.
 pub fn address(photo: &[u8]) -> Option<String> {
     let (kind, _, _) = size(photo)?;
     Some(format!(
@@ -19,7 +19,7 @@ pub fn address(photo: &[u8]) -> Option<String> {
     ))
 }
 
-/// The subtype of a photo's media type, and its width and height in pixels.
+/// Returns the media subtype of a raster image, and its width and height in pixels.
 pub fn size(bytes: &[u8]) -> Option<(&'static str, usize, usize)> {
     let kind = match imagesize::image_type(bytes).ok()? {
         ImageType::Gif => "gif",

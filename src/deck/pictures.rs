@@ -1,4 +1,4 @@
-//! Says which scene each slide shows: its row names the scene, or the scene lists its slides.
+//! Determines which scene each slide shows: its row names the scene, or the scene lists its slides.
 
 use crate::diagnostic::{Diagnostic, Diagnostics, Source, short, suggest};
 use crate::table::keyed::Placed;
@@ -11,11 +11,12 @@ use std::collections::{BTreeMap, BTreeSet};
 pub struct SceneNames<'a> {
     /// The name of each scene, and the slides that it lists.
     pub slides: Vec<(&'a str, &'a [Placed<u32>])>,
-    /// Whether these are all scenes. Some may be missing if there are mistakes in their files.
+    /// Whether these are all scenes. Some may be missing if their file has errors.
     pub is_complete: bool,
 }
 
-/// The scene of each slide that shows one. `named` holds the slides whose rows name a scene.
+/// Returns the scene name for each slide number that has one. `scene_cells` has the slides whose
+/// rows name a scene.
 pub fn shown<'a>(
     scenes: &SceneNames<'a>,
     named: Vec<(u32, Cell<'a>)>,
@@ -23,7 +24,7 @@ pub fn shown<'a>(
 ) -> BTreeMap<u32, &'a str> {
     let names: BTreeSet<&str> = scenes.slides.iter().map(|(name, _)| *name).collect();
     let mut shown = BTreeMap::new();
-    // As long as scenes are missing, nobody can say which names are wrong.
+    // While scenes are missing, an unknown name need not be wrong.
     let named = if scenes.is_complete {
         about_scenes(named, &names, diagnostics)
     } else {
@@ -68,8 +69,8 @@ pub fn shown<'a>(
         .collect()
 }
 
-/// The slides whose rows name a scene. If no cell has even a similar name, the column was made for
-/// something else, before Synod gave it a meaning.
+/// Returns `scene_cells`, or warns and returns nothing if no cell even resembles a scene name. Such
+/// a column was made for something else, before Synod gave `scene` a meaning.
 fn about_scenes<'a>(
     named: Vec<(u32, Cell<'a>)>,
     names: &BTreeSet<&str>,
@@ -90,8 +91,7 @@ fn about_scenes<'a>(
     Vec::new()
 }
 
-/// Reports each slide that a scene lists although it is not in `table`, which has the slides
-/// `states`.
+/// Reports each slide that a scene lists although it is not among the `slide_numbers` of `table`.
 pub fn no_such_slides(
     scenes: &SceneNames<'_>,
     states: &BTreeSet<u32>,
@@ -108,7 +108,8 @@ pub fn no_such_slides(
     }
 }
 
-/// Says which slides there are: `choose 1, 2 or 3`.
+/// Returns a hint that lists the slides, `choose 1, 2 or 3`, or gives their range if there are
+/// many.
 fn choice(states: &BTreeSet<u32>) -> String {
     if let (Some(first), Some(last), 7..) = (states.first(), states.last(), states.len()) {
         return format!("choose one from {first} to {last}");

@@ -1,10 +1,10 @@
-//! Turns typographic punctuation back into what was typed, where it is part of a command or of
+//! Detects punctuation that must not become typographic, because it is part of a command or of
 //! code: `--open`, `i--`, `a --> b`, `./...`, `name="x"`.
 
 use crate::deck::filler::{LETTER, SPACE};
 use std::ops::Range;
 
-/// Follows the punctuation of one text.
+/// Tracks the quoted attribute values in one text.
 #[derive(Default)]
 pub struct Punctuation {
     /// The straight quotation mark that is open.
@@ -12,7 +12,8 @@ pub struct Punctuation {
 }
 
 impl Punctuation {
-    /// Whether this range of a text is punctuation that must stay as it was typed.
+    /// Returns whether `range` of `text` is punctuation that must stay as it was typed. Call it in
+    /// the order of the text, so that quotation marks pair up.
     pub fn is_literal(&mut self, text: &str, range: Range<usize>) -> bool {
         let mark = &text[range.clone()];
         if !matches!(mark, "--" | "---" | "----" | "..." | "\"" | "'") {
@@ -43,7 +44,7 @@ fn is_arrow(before: &str, after: &str) -> bool {
     before.ends_with('<') || after.starts_with('>')
 }
 
-/// Whether hyphens begin a word, or an alternative as in `-o/--open`.
+/// Returns whether `--` between these texts begins a command-line flag, also as in `-o/--open`.
 fn is_flag(before: &str, after: &str) -> bool {
     let before = before.trim_end_matches(['"', '\'', '“', '„', '‘', '«', '*', '_', LETTER, SPACE]);
     let is_inside = |sign: char| {

@@ -1,9 +1,9 @@
-//! Turns the quotation marks of English into those of another language.
+//! Replaces English quotation marks with those of another language.
 //!
 //! The marks are those of the Unicode Common Locale Data Repository. Where a language has only one
 //! pair there, the inner marks are the usual ones.
 
-/// The quotation marks of a text, in the order in which they occur.
+/// Converts the quotation marks of one text, in the order in which they occur.
 pub struct Quotes {
     marks: Option<[&'static str; 4]>,
     /// Whether a single mark has been opened.
@@ -11,7 +11,7 @@ pub struct Quotes {
 }
 
 impl Quotes {
-    /// The marks of a language, given by its tag.
+    /// Creates a converter for a language tag.
     pub fn of(language: &str) -> Quotes {
         Quotes {
             marks: marks(language),
@@ -19,7 +19,8 @@ impl Quotes {
         }
     }
 
-    /// The mark that belongs in the place of an English one. `after` is the next character.
+    /// Returns the replacement for an English quotation mark, or `None` to keep it. `next_char` is
+    /// the character after it.
     pub fn mark(&mut self, english: &str, after: Option<char>) -> Option<&'static str> {
         let [open, close, open_inner, close_inner] = self.marks?;
         match english {
@@ -29,7 +30,8 @@ impl Quotes {
                 self.is_open = true;
                 Some(open_inner)
             }
-            // This is an apostrophe, too.
+            // The same character is also the apostrophe, so it closes only an open quotation, and
+            // not before a letter.
             "’" if self.is_open && !after.is_some_and(char::is_alphanumeric) => {
                 self.is_open = false;
                 Some(close_inner)
@@ -39,8 +41,10 @@ impl Quotes {
     }
 }
 
-/// The outer marks of a language and then the inner ones. `None` if they are those of English.
+/// Returns the outer and then the inner marks of a language, or `None` if they are the English
+/// ones.
 fn marks(language: &str) -> Option<[&'static str; 4]> {
+    // Switzerland and Liechtenstein use guillemets in all their languages.
     if language.ends_with("-CH") || language.ends_with("-LI") {
         return Some(["«", "»", "‹", "›"]);
     }

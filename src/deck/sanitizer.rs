@@ -1,4 +1,4 @@
-//! Removes everything from captions that is not allowed in them.
+//! Sanitizes the HTML of captions with an allow-list.
 
 use crate::deck::{ROLES, web};
 use ammonia::UrlRelative;
@@ -34,7 +34,8 @@ impl Sanitizer {
         let mut builder = ammonia::Builder::empty();
         let cells = ["td", "th"].map(|tag| (tag, HashSet::from(CELL_CLASSES)));
 
-        // Only formulas have styles of their own. The policy of a page allows exactly those.
+        // Only formulas have inline styles. The content security policy of a page allows exactly
+        // those.
         let math = MATH_TAGS
             .split(' ')
             .map(|tag| (tag, HashSet::from(["style"])));
@@ -57,7 +58,7 @@ impl Sanitizer {
         Sanitizer(builder)
     }
 
-    /// Removes everything from a text that is not allowed.
+    /// Removes everything from `html` that is not allowed.
     pub fn clean(&self, html: &str) -> String {
         if is_plain(html) {
             html.to_string()
@@ -67,7 +68,7 @@ impl Sanitizer {
     }
 }
 
-/// Accepts a relative address if it names a file next to the page, without a host or folder.
+/// Accepts a relative URL only if it names a page in the same folder.
 fn page_of_a_deck(address: &str) -> Option<Cow<'_, str>> {
     let name = address.split('#').next().unwrap_or_default();
     let plain = name
@@ -76,11 +77,11 @@ fn page_of_a_deck(address: &str) -> Option<Cow<'_, str>> {
     (plain && name.ends_with(".html")).then_some(Cow::Borrowed(address))
 }
 
-/// Whether there is nothing to remove or to repair: there are only paragraphs, lists and words with
-/// stress, and each ends where it should. Most texts are so simple, and to parse them as a browser
-/// does takes longer than everything else about them.
+/// Returns whether sanitizing would change nothing: `html` has only paragraphs, lists, emphasis and
+/// code, all properly nested. Most texts are that simple, and parsing them as a browser does would
+/// take longer than all their other processing.
 fn is_plain(html: &str) -> bool {
-    // These would be written in another way.
+    // The sanitizer may serialize these differently.
     if html.contains(['&', '\u{a0}', '\r']) {
         return false;
     }
@@ -105,8 +106,8 @@ fn is_plain(html: &str) -> bool {
     open.is_empty()
 }
 
-/// Whether a tag can be directly inside another one, or outside of all, without a browser closing
-/// that one first.
+/// Returns whether `tag` can be a direct child of `parent`, or at the top level, without a browser
+/// implicitly closing `parent` first.
 fn may_contain(outer: Option<&str>, tag: &str) -> bool {
     match tag {
         "p" | "ul" => matches!(outer, None | Some("li")),
@@ -120,7 +121,7 @@ fn may_contain(outer: Option<&str>, tag: &str) -> bool {
 mod tests {
     use super::{Sanitizer, is_plain};
 
-    /// Parts of texts, right and wrong.
+    /// Fragments from which the test builds both valid and invalid HTML.
     const PARTS: [&str; 12] = [
         "a", "\n", "&amp;", "<p>", "</p>", "<em>", "</em>", "</code>", "<ul>", "</ul>", "<li>",
         "</li>",

@@ -1,5 +1,5 @@
-//! Turns `deck.toml` into the settings of a deck: its title, language, author and theme, what
-//! stands on every slide, and the names and looks of its roles.
+//! Parses `deck.toml` into the settings of a deck: its title, language, author and theme, its logo
+//! and footer, and the names and looks of its roles.
 
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::{Diagnostics, Source, suggest};
@@ -32,7 +32,7 @@ pub struct Settings {
     pub author: String,
     /// The name of a file in `templates/theme`, without its extension.
     pub theme: String,
-    /// The address at which the deck will be, with a `/` at its end; may be empty.
+    /// The URL at which the deck will be published, with a trailing `/`; may be empty.
     pub address: String,
     /// The name of an image that is on every slide.
     pub logo: Option<Placed<String>>,
@@ -52,7 +52,7 @@ const NAME_MAX: usize = 24;
 pub struct RoleSettings {
     /// The role.
     pub role: Placed<String>,
-    /// Its name for readers.
+    /// Its display name.
     pub called: Option<RoleName>,
     /// The name of one of the theme's accent colours.
     pub colour: Option<Placed<String>>,
@@ -63,7 +63,7 @@ pub struct RoleSettings {
 }
 
 impl Settings {
-    /// Puts everything that readers see into another language.
+    /// Translates all settings that readers see.
     pub fn translate(&mut self, translation: &Translation) {
         self.language.clone_from(&translation.language);
         let texts = [&mut self.title, &mut self.description].into_iter();
@@ -90,8 +90,8 @@ impl Settings {
     }
 }
 
-/// Reads `deck.toml`. `themes` and `languages` are those that exist. `None` if the title is
-/// missing.
+/// Parses `deck.toml`. `themes` and `languages` list the available ones. Returns `None` if the
+/// title is missing.
 pub fn read(
     source: &Arc<Source>,
     themes: &[&str],
@@ -169,7 +169,8 @@ fn read_keys(mut keys: Keys<'_>, themes: &[&str], languages: &[&str]) -> Option<
     })
 }
 
-/// The address of the folder that a deck will be in. Empty if it is none, which is reported.
+/// Normalizes the URL of a deck's folder. If it is invalid, reports an error and returns an empty
+/// string.
 fn read_address(reader: &Reader, written: &Placed<String>) -> String {
     let address = written
         .value
@@ -263,8 +264,8 @@ fn check_language(reader: &Reader, tag: &Placed<String>, languages: &[&str]) {
     }
 }
 
-/// Whether a language tag has the form defined by BCP 47: a language, then an optional script, an
-/// optional region and optional variants, and finally extensions.
+/// Returns whether a language tag has the form defined by BCP 47: a language, then an optional
+/// script, an optional region and optional variants, and finally extensions.
 pub fn is_language_tag(tag: &str) -> bool {
     let subtags: Vec<&str> = tag.split('-').collect();
     let (language, rest) = (subtags[0], &subtags[1..]);

@@ -1,14 +1,13 @@
-//! Links to the web: which texts are addresses, and how a page links to them. Nothing is loaded
-//! until somebody clicks.
+//! Recognizes URLs in texts, and adjusts external links. Nothing is loaded until a reader clicks.
 
 use std::ops::Range;
 
-/// What an address begins with.
+/// The prefixes of external URLs.
 const STARTS: [&str; 3] = ["https://", "http://", "mailto:"];
-/// The schemes of these addresses.
+/// The schemes of these URLs.
 pub const SCHEMES: [&str; 3] = ["https", "http", "mailto"];
 
-/// Whether the target of a link is an address on the web.
+/// Returns whether a link target is a web or mail URL.
 pub fn is_address(target: &str) -> bool {
     STARTS.iter().any(|start| {
         let first = target.get(..start.len());
@@ -16,15 +15,15 @@ pub fn is_address(target: &str) -> bool {
     })
 }
 
-/// Whether the name of a host has letters that links cannot contain. Browsers show such a name, but
-/// copy it in another form: `xn--…`.
+/// Returns whether the host name has non-ASCII letters, which links cannot contain. Browsers
+/// display such a name, but copy it as Punycode: `xn--…`.
 pub fn has_foreign_host(target: &str) -> bool {
     let (_, rest) = target.split_once("://").unwrap_or_default();
     let host = rest.split(['/', '?', '#']).next();
     !host.unwrap_or_default().is_ascii()
 }
 
-/// The first address in a part of a text that somebody has typed without making it a link.
+/// Returns the first URL within `range` of `text` that is not already a link or code.
 pub fn typed(text: &str, part: Range<usize>) -> Option<Range<usize>> {
     let mut from = part.start;
     while let Some(found) = text[from..part.end].find("http") {
@@ -41,7 +40,8 @@ pub fn typed(text: &str, part: Range<usize>) -> Option<Range<usize>> {
     None
 }
 
-/// An address without the punctuation of the sentence around it.
+/// Removes the punctuation of the surrounding sentence from the end of a URL. A closing parenthesis
+/// stays if the URL also has an opening one.
 fn trimmed(address: &str) -> &str {
     let plain = address.trim_end_matches(|letter: char| ".,;:!?'’*_~。，、）".contains(letter));
     match plain.strip_suffix(')') {
@@ -50,8 +50,8 @@ fn trimmed(address: &str) -> &str {
     }
 }
 
-/// Whether an address after this text stands for itself: it is not in code, and neither the text
-/// nor the target of a link.
+/// Returns whether a URL after the text `before` is bare: it begins a word, and is neither in code
+/// nor the text or target of a link.
 fn is_alone(before: &str) -> bool {
     let last = before.chars().next_back();
     let is_apart = last.is_none_or(|last| last.is_whitespace() || "(–—:".contains(last));
@@ -60,8 +60,8 @@ fn is_alone(before: &str) -> bool {
     is_apart && !before.ends_with("](") && !is_code && !is_inside
 }
 
-/// Makes links to the web open in a tab of their own, so that neither the slide nor a talk is lost.
-/// The page behind a link does not learn where the reader came from.
+/// Makes external links open in a new tab, so that neither the slide nor a talk is lost. The linked
+/// page gets no referrer.
 pub fn in_new_tabs(html: &str) -> String {
     html.replace(
         "<a href=\"http",
