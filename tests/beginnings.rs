@@ -1,4 +1,4 @@
-//! Tests registers that may begin with any of several values.
+//! Tests registers whose initial value is one of several (`any of`), in searches and in scenes.
 
 use crate::foretold::{self, BEGINNINGS};
 use crate::protocols::{LOSSES, explore, read};
@@ -39,7 +39,7 @@ fn a_search_tries_every_beginning() {
     }
 }
 
-/// The states are those of the runs for each first value, taken together.
+/// With two actors and two initial values, the states are those of the four combinations together.
 #[test]
 fn a_search_adds_up_the_runs_for_each_beginning() {
     let text = |first: &str| {
@@ -78,7 +78,7 @@ fn scene(more: &str) -> Play {
         .expect("it plays")
 }
 
-/// What the participants hold in a register after these clicks.
+/// Plays the run that a link describes, and returns each participant's final value of a register.
 fn held(play: &Play, register: usize, run: &str) -> String {
     let (seed, clicks) = link::read(run).expect("it is a run");
     let run = self::play(play.stage(seed), &clicks, Until::Rest).expect("it can be played");
@@ -89,7 +89,7 @@ fn held(play: &Play, register: usize, run: &str) -> String {
     held.collect::<Vec<_>>().join(" ")
 }
 
-/// The first run begins as the picture shows it.
+/// Seed 0 starts with the values that the picture shows.
 #[test]
 fn chance_chooses_a_beginning_and_readers_change_it() {
     let play = scene("seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9]\n");
@@ -97,7 +97,8 @@ fn chance_chooses_a_beginning_and_readers_change_it() {
     assert_eq!(votes(0), "yes yes yes");
     let all: BTreeSet<String> = (1..9).map(votes).collect();
     assert!(all.len() > 3, "{all:?}");
-    // Rule 3 chooses the vote, and rule 4 the number.
+    // Rule 3 chooses the vote, and rule 4 the number. In a link, `d3-3-1` makes actor 3 run rule 3
+    // with option 1.
     for (register, clicks, expected) in [
         (0, "0/1d3-3-1", "yes yes no"),
         (0, "4/1d1-3.1d2-3-1.1d3-3", "yes no yes"),
@@ -138,7 +139,7 @@ fn scenes_and_stories_say_how_actors_begin() {
     );
 }
 
-/// A run that a search has found says what it begins with.
+/// A run found by a search includes the moves that choose the initial values.
 #[test]
 fn a_goal_that_needs_a_beginning_is_found() {
     let report = explore(&read(BEGINNINGS), &[1, 2], LOSSES, true);

@@ -1,4 +1,5 @@
-//! Roles under the names that a deck gives them: any text, such as `Käufer` or `Alice`.
+//! Tests the display names that a deck gives to roles. They can be any text, such as `Käufer` or
+//! `Alice`.
 
 use crate::deck::{HEADER, build, built, inputs, page};
 use synod::site::{Extras, Inputs};
@@ -29,7 +30,7 @@ search every order of 1 buyer, 1 seller
 const NAMES: &str = "[role.buyer]\nname = \"Käufer\"\nplural = \"Käufer\"\n\
                      [role.seller]\nname = \"Alice\"\n";
 
-/// A shop with two buyers and one seller, with these settings for its roles.
+/// Returns a deck with two buyers and one seller. `role_settings` is appended to its `deck.toml`.
 fn shop(protocol: &str, names: &str) -> Inputs {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tA\tB\t1\t1\t1\t0\n");
     let scenes = "[scene.shop]\nslides = [0]\nprotocol = \"shop\"\ndrive = \"auto\"\n\
@@ -48,7 +49,8 @@ fn shop(protocol: &str, names: &str) -> Inputs {
     deck
 }
 
-/// A page as its readers see and hear it: without its styles, its data, and the protocol.
+/// Strips a page down to what readers see and hear, by removing styles, scripts, data and the
+/// protocol's source.
 fn read(page: &str) -> String {
     let mut rest = page.to_string();
     for (open, close) in [
@@ -59,7 +61,7 @@ fn read(page: &str) -> String {
         (" class=\"", "\""),
     ] {
         while let Some(from) = rest.find(open) {
-            // The name of an attribute is followed by its value in quotes.
+            // For an attribute, skip the opening quote so that it is not taken for the closing one.
             let value = if close == "\"" {
                 rest[from..].find('"').expect("a value") + 1
             } else {
@@ -105,7 +107,7 @@ fn readers_see_the_names_of_the_deck_and_authors_write_those_of_the_protocol() {
     }
 }
 
-/// What a search finds is stored. Only an outcome that names an actor depends on names.
+/// Search results are cached, and only an outcome that mentions an actor depends on display names.
 #[test]
 fn a_name_changes_what_was_kept_only_if_it_is_a_part_of_it() {
     let again = |protocol: &str, names: &str, checks: &str| {

@@ -1,4 +1,4 @@
-//! What Git makes of our files on Windows.
+//! Checks that Git leaves our line endings alone under `core.autocrlf`, its default on Windows.
 
 use std::fs;
 use std::path::Path;

@@ -1,4 +1,5 @@
-//! Tests actions among which somebody chooses: several by hand, and those with a parameter.
+//! Tests actions that offer a choice: several actions `by hand`, actions with a parameter, and
+//! `any of`.
 
 use crate::foretold::{self, CHOICES, RANKS};
 use crate::protocols::{LOSSES, explore, read};
@@ -11,7 +12,7 @@ use synod::scene::proof;
 use synod::simulation::timeline::{Act, Timeline, Until, play};
 use synod::simulation::timing::Timing;
 
-/// A parameter means the same as one action for each of its values.
+/// An action with a parameter is equivalent to one action for each value of the parameter.
 #[test]
 fn a_search_tries_whatever_can_be_chosen() {
     let rest =
@@ -38,7 +39,7 @@ fn a_search_tries_whatever_can_be_chosen() {
     );
 }
 
-/// So does a choice inside an action.
+/// `any of` inside an action is equivalent to a parameter.
 #[test]
 fn a_search_tries_any_of_several_values() {
     let text = |head: &str, whom: &str| {
@@ -123,7 +124,7 @@ fn scene(more: &str) -> Play {
         .expect("it plays")
 }
 
-/// What a reader can choose at node 1 after these clicks.
+/// Returns the options that a reader has at node 1 after the clicks of a link.
 fn offers(play: &Play, clicks: &str) -> Vec<Act> {
     let (_, clicks) = synod::scene::link::read(clicks).expect("it is a run");
     let run = play_to_rest(play, &clicks);

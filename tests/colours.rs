@@ -1,8 +1,8 @@
-//! Protocols have the same colours on slides, in captions and in editors.
+//! Checks that protocols get the same syntax highlighting on slides, in captions and in editors.
 //!
-//! Slides and `synod lsp` use [`synod::protocol::words`]. Editors that are still waiting for the
-//! server have a TextMate grammar, which is made here from the same words;
-//! `editors/vscode/test/colours.test.mjs` compares what it colours with `tests/golden/colours.json`.
+//! Slides and `synod lsp` use [`synod::protocol::words`]. Until the language server has started,
+//! editors use a TextMate grammar, which is generated here from the same keyword lists.
+//! `editors/vscode/test/colours.test.mjs` compares its result with `tests/golden/colours.json`.
 
 use expect_test::expect_file;
 use serde_json::{Value, json};
@@ -41,7 +41,7 @@ fn the_grammar_for_editors_is_made_from_the_words_of_the_language() {
             "keyword.control.protocol",
             &one_of(&[&STATEMENTS, &KEYWORDS]),
         ),
-        // These look like names, as on slides.
+        // These are highlighted like plain names, as on slides.
         colour("meta.word.protocol", &one_of(&[&PLAIN, &FUNCTIONS])),
     ];
     let at_margin = colour("keyword.other.protocol", &one_of(&[&AT_MARGIN]));
@@ -68,6 +68,7 @@ fn every_word_of_the_language_is_known() {
     let (_, grammar) = LANGUAGE
         .split_once("### Grammar")
         .expect("the reference has a grammar");
+    // The grammar puts its terminals in quotes, so they are every second piece.
     let in_grammar = grammar.split('"').skip(1).step_by(2);
     let parser = [
         include_str!("../crates/protocol/src/parse/mod.rs"),
@@ -88,7 +89,7 @@ fn every_word_of_the_language_is_known() {
     }
 }
 
-/// The examples of the reference, with the colours that they have on slides.
+/// Records how slides highlight the examples of the language reference.
 #[test]
 fn examples_have_the_colours_of_slides() {
     let blocks = LANGUAGE
@@ -101,6 +102,7 @@ fn examples_have_the_colours_of_slides() {
     let rows: Vec<Value> = lines
         .map(|line| {
             let source = Source::new("", line);
+            // The editor's test is JavaScript, which measures strings in UTF-16 code units.
             let units = |at: usize| line[..at].encode_utf16().count();
             let parts = colours(&source, 0..line.len(), |_| false).into_iter();
             let parts = parts.map(|(part, colour)| {

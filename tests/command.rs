@@ -1,4 +1,4 @@
-//! Runs the command like a user does.
+//! Tests the command line by running the `synod` binary, and provides helpers for doing so.
 
 use crate::binary::synod_binary;
 use crate::deck::HEADER;
@@ -23,13 +23,13 @@ pub fn command(folder: &Path, arguments: &[&str]) -> Command {
     command
 }
 
-/// The texts on standard output and standard error.
+/// Returns standard output and standard error as text.
 pub fn said(output: &Output) -> (String, String) {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     (text(&output.stdout), text(&output.stderr))
 }
 
-/// A folder with a small deck in it.
+/// Creates a temporary folder that contains a deck of two slides.
 pub fn deck() -> TempDir {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let content = folder.path().join("content");
@@ -134,7 +134,7 @@ fn a_theme_of_ones_own_is_a_copy_of_the_built_in_one() {
     assert_eq!(synod(folder.path(), &[]).status.code(), Some(0));
     let page = fs::read_to_string(folder.path().join("dist/1.html")).expect("it was built");
     assert!(page.contains("--text-size: 1.2;"));
-    // Nobody loses a theme that is already there.
+    // An existing theme is never overwritten.
     let output = synod(folder.path(), &["theme", "mine"]);
     assert_eq!(output.status.code(), Some(3));
     assert!(said(&output).1.contains("already exists"));
@@ -245,7 +245,8 @@ fn a_slide_that_is_added_to_a_new_deck_can_be_reached() {
     );
 }
 
-/// People name the folder that `synod new` has made, and paste what it prints.
+/// Users pass the folder that `synod new` created instead of its `content`, and paste the command
+/// that it prints.
 #[test]
 fn a_deck_is_found_in_the_folder_that_was_made_for_it() {
     let folder = TempDir::new().expect("a folder for a test can be made");
@@ -263,7 +264,7 @@ fn a_deck_is_found_in_the_folder_that_was_made_for_it() {
     assert!(said(&output).1.contains("`cd ..`"), "{}", said(&output).1);
 }
 
-/// A file with Italian texts, of which only `overview` differs from English.
+/// Returns a file of Italian interface texts in which only `overview` differs from English.
 fn italian(overview: &str) -> String {
     let english = include_str!("../templates/words/en.toml");
     english.replace(
@@ -394,13 +395,16 @@ pub fn holds(bytes: &[u8], part: &[u8]) -> bool {
     bytes.windows(part.len()).any(|window| window == part)
 }
 
-/// The shapes of a picture that are black in a program without CSS, such as PowerPoint.
+/// Returns the shapes without a literal `fill`, which a program without CSS, such as PowerPoint,
+/// would draw in black.
 fn unpainted(svg: &str) -> Vec<String> {
+    // `fill` is inherited, so `painted` is a stack with one entry for each open element.
     let (mut unpainted, mut painted) = (Vec::new(), vec![false]);
     for event in Parser::new(svg) {
         let Event::Tag(name, kind, attributes) = event else {
             continue;
         };
+        // A function such as `var(…)` needs CSS, so it does not count.
         let has_fill = attributes
             .get("fill")
             .is_some_and(|fill| !fill.contains('('));
@@ -444,7 +448,7 @@ fn a_story_becomes_a_picture_that_plays_by_itself() {
     );
     let unpainted = unpainted(&svg);
     assert!(unpainted.is_empty(), "{unpainted:?}");
-    // The README shows it.
+    // The README embeds this golden file.
     expect_file![root.join("tests/golden/paxos.svg")].assert_eq(&svg);
     // The same picture can be written to a file, and can replace itself there, but not a version
     // that the user has changed.
@@ -498,7 +502,8 @@ fn a_link_to_a_slide_works_on_paper() {
     }
 }
 
-/// What a browser does that is asked for a document, where `WRITE` writes it.
+/// Quirks of real browsers when they print to PDF, each with a shell script that imitates it.
+/// `WRITE` stands for the command that writes the file.
 #[cfg(unix)]
 const BROWSERS: [(&str, &str); 5] = [
     (
@@ -551,7 +556,7 @@ fn every_browser_makes_a_document() {
         let document = fs::read(folder.path().join("deck.pdf")).expect("it was written");
         assert!(document.starts_with(b"%PDF-1.4\n%%EOF\n"), "{what}");
 
-        // Nothing else stays, neither beside the document nor in the home folder.
+        // No temporary files remain, either beside the PDF or in the home folder.
         let names = |folder: &Path| fs::read_dir(folder).expect("it is there").count();
         assert_eq!((names(folder.path()), names(home.path())), (2, 1), "{what}");
     }

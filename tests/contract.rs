@@ -1,5 +1,5 @@
-//! The player and Rust play the same runs of the same scenes, event by event. Here, the player runs
-//! in Node; the browser tests check the same in browsers.
+//! Checks that the JavaScript player and the Rust simulation produce the same runs, event by event.
+//! Here the player runs in Node; the browser tests repeat the comparison in browsers.
 
 use crate::foretold::{lines, lines_in, words};
 use crate::suite::sized;
@@ -46,7 +46,8 @@ fn pages_in_other_languages_say_what_rust_says() {
     }
 }
 
-/// The output of `tests/player/compare.mjs` for these lines, with the texts of a language.
+/// Replays reference runs in Node with the interface texts of a language, and returns the report of
+/// `tests/player/compare.mjs`.
 fn compare(language: &str, lines: &str) -> String {
     let words = serde_json::to_string(&words(language).all()).expect("words are JSON");
     let mut node = Command::new("node")
@@ -58,6 +59,7 @@ fn compare(language: &str, lines: &str) -> String {
         .expect("there is no node; `tests/run` installs it");
     let mut input = node.stdin.take().expect("it is piped");
     let lines = lines.to_string();
+    // Writing from another thread avoids a deadlock if both pipes fill up.
     let writing = std::thread::spawn(move || input.write_all(lines.as_bytes()));
     let output = node.wait_with_output().expect("it ends");
     let _ = writing.join().expect("writing does not panic");

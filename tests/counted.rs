@@ -1,4 +1,4 @@
-//! Tests claims about messages under way.
+//! Tests claims about messages in flight (`under way`).
 
 use crate::foretold::TOKENS;
 use crate::protocols::{explore, read};
@@ -27,7 +27,7 @@ fn a_token_is_counted_while_it_is_under_way() {
     );
 }
 
-/// A message gets lost only where the search has losses, and then that is a step.
+/// A message can be lost only if the search allows losses, and losing it counts as a step.
 #[test]
 fn a_lost_token_is_seen() {
     let lost = "goal lost\n    count(token under way) + sum(a in nodes: a.turn) = 0\n";

@@ -1,4 +1,4 @@
-//! Tests rules that run when another actor has crashed.
+//! Tests `on crash of` rules, which run when another actor has crashed.
 
 use crate::protocols::{BOUNDS, read};
 use std::ops::ControlFlow;
@@ -16,7 +16,7 @@ use synod::simulation::world::{Rules, Step, World};
 /// A protocol from a textbook that needs a perfect failure detector.
 pub const HIERARCHY: &str = include_str!("protocols/hierarchy.protocol");
 
-/// Searches every order of three actors that may crash.
+/// Searches all interleavings of three actors that may crash.
 fn search(program: &Program) -> Finding {
     let cluster = Cluster::new(&[3], Vec::new());
     let rules = Rules {
@@ -38,7 +38,7 @@ fn search(program: &Program) -> Finding {
         possibles: false,
         reduced: true,
     };
-    // Where actors restart, there is no end to the news of crashes.
+    // With restarts, crash notifications can pile up without bound.
     let bounds = Bounds {
         states: 100_000,
         ..BOUNDS
@@ -65,7 +65,7 @@ fn processes_agree_if_they_are_told_of_crashes() {
     }
 }
 
-/// As in textbooks, unless a rule says what happens after a restart.
+/// This is the crash-stop model of textbooks. An `on restart` rule opts out of it.
 #[test]
 fn who_has_crashed_stays_down_where_others_are_told() {
     let text = "role node\n    down = {}\n    on crash of p\n        add p to down\n\
@@ -76,7 +76,8 @@ fn who_has_crashed_stays_down_where_others_are_told() {
     }
 }
 
-/// Everybody else is told once, even where channels keep order and other messages do not arrive.
+/// Every other actor is notified once. Each notification has its own channel, so a message that is
+/// stuck in an ordered channel cannot hold it up.
 #[test]
 fn news_of_a_crash_waits_for_no_other_message() {
     let text = "channels keep order\nrole node\n    got = []\n    action go\n        when got = []\n        \

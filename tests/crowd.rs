@@ -1,5 +1,5 @@
-//! Many simultaneous builds into one folder, some of them killed. The next build completes its
-//! deck, and the user's own files are kept.
+//! Runs many builds into one folder at once and kills some of them. The next build must produce a
+//! complete deck, and the user's own files must survive.
 
 use crate::command::{command, said};
 use crate::deck::HEADER;
@@ -13,7 +13,7 @@ use tempfile::TempDir;
 
 const LOOPS: u32 = 4;
 const SLIDES: u32 = 60;
-/// The texts of the two decks that the loops build alternately.
+/// The folder names of the two decks that the threads build, also used as their text.
 const DECKS: [&str; 2] = ["first", "second"];
 /// The user's own files in the output folder.
 const THEIRS: [&str; 3] = ["notes.txt", ".hidden", "images/photo.png"];
@@ -79,6 +79,8 @@ fn build(folder: &Path, chance: &mut Stream) {
         .expect("synod starts");
     let is_killed = chance.below(2) == 0;
     if is_killed {
+        // A draft file shows that the build has started to write. The random delay after that
+        // spreads the kills over the writing phase.
         let is_draft = |name: &String| name.ends_with(".draft");
         while !names(&folder.join("dist")).iter().any(is_draft)
             && child.try_wait().expect("it is ours").is_none()
@@ -93,8 +95,8 @@ fn build(folder: &Path, chance: &mut Stream) {
     assert!(code == Some(0) || is_killed && code.is_none(), "{output:?}");
 }
 
-/// Two decks with different numbers of slides, the expected output of each, and an output folder
-/// that contains the user's own files.
+/// Creates two decks with different numbers of slides, the expected output of each, and an output
+/// folder that contains the user's own files.
 fn two_decks() -> TempDir {
     let folder = TempDir::new().expect("a folder for a test can be made");
     for (text, slides) in DECKS.into_iter().zip([SLIDES, SLIDES + 10]) {

@@ -1,4 +1,4 @@
-//! The search for a game ends soon, even if readers can play for ever.
+//! Checks that the search behind a `dare` terminates quickly, even if readers could play forever.
 
 use crate::deck::{HEADER, inputs, page};
 use std::ops::ControlFlow;
@@ -6,7 +6,7 @@ use synod::diagnostic::{Diagnostics, report};
 use synod::site::{self, Progress};
 use synod::verify::session::News;
 
-/// Readers can knock as often as they like, and every knock stays under way until they deliver it.
+/// Readers can knock any number of times, and every knock stays in flight until they deliver it.
 const DOOR: &str = r#"
 role guest
     patience = 1
@@ -29,8 +29,8 @@ invariant counts_up
 
 const BOUND: &str = "search every order of 1 guest, 1 host, clicks 4\n";
 
-/// Builds a game, and stops at a search of it that goes far beyond its bounds. Returns the page or
-/// the name of that search.
+/// Builds a scene that dares readers to reach or break `claim`, and returns its page. If a search
+/// exceeds 50,000 states, cancels the build and returns the description of that search.
 fn game(protocol: &str, claim: &str) -> Result<String, String> {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t1\n");
     let scenes = format!(

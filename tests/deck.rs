@@ -1,4 +1,4 @@
-//! Makes decks in memory, for tests.
+//! Helpers that create and build decks in memory.
 
 use std::collections::BTreeMap;
 use synod::diagnostic::{Diagnostics, report};
@@ -7,7 +7,7 @@ use synod::verify::Searches;
 
 pub const HEADER: &str = "state:int\ttitle:string\tsubtitle:string\topacity:float\tprevenabled:int\tnextenabled:int\tresetenabled:int\n";
 
-/// A deck with this table of slides, these scenes and a title.
+/// Returns the inputs of a deck with this slide table, this `scenes.toml`, and a default title.
 pub fn inputs(slides: &[u8], scenes: &str) -> Inputs {
     let mut files = BTreeMap::new();
     files.insert("deck.toml".to_string(), b"title = \"A deck\"\n".to_vec());
@@ -29,7 +29,7 @@ pub fn inputs(slides: &[u8], scenes: &str) -> Inputs {
     }
 }
 
-/// The Paxos protocol of the shipped deck without its large searches.
+/// Returns the Paxos protocol of the shipped deck without its slow `search` lines.
 pub fn paxos() -> String {
     let text = include_str!("../content/protocols/paxos.protocol");
     let lines = text.lines().filter(|line| !line.starts_with("search "));
@@ -50,13 +50,13 @@ pub fn build(inputs: &Inputs) -> (Option<Site>, String) {
     )
 }
 
-/// Builds a deck that must not have mistakes.
+/// Builds a deck, and panics with the diagnostics if it has errors.
 pub fn built(inputs: &Inputs) -> Site {
     let (site, messages) = build(inputs);
     site.unwrap_or_else(|| panic!("{messages}"))
 }
 
-/// The page called `name`, as text.
+/// Returns the HTML of the page with this file name.
 pub fn page(site: &Site, name: &str) -> String {
     site.files[name].text()
 }

@@ -1,4 +1,5 @@
-//! The exact messages for each mistake: `tests/golden/diagnostics`.
+//! Compares the diagnostics for slides, scenes, settings and templates with the golden files in
+//! `tests/golden/diagnostics`.
 
 use crate::deck::{HEADER, build, inputs, paxos};
 use expect_test::expect_file;
@@ -139,6 +140,7 @@ fn mistakes_in_formulas_and_images_have_a_place_too() {
     let row = |(nth, caption)| format!("{nth}\tA\t{caption}\t1\t1\t1\t0\n");
     let rows: String = captions.iter().enumerate().map(row).collect();
     let mut deck = inputs(format!("{HEADER}{rows}").as_bytes(), "");
+    // The signature and the start of the IHDR chunk, which holds the width and the height.
     let png = |width: u32| {
         let size = [width.to_be_bytes(), 10_u32.to_be_bytes()].concat();
         [b"\x89PNG\r\n\x1A\n\0\0\0\x0DIHDR", &size[..]].concat()
@@ -184,7 +186,7 @@ fn a_row_that_cannot_be_read_is_reported_once() {
     golden("slides-short-row-shown", &inputs(table.as_bytes(), scenes));
 }
 
-/// Two scenes play a protocol that fails.
+/// Two scenes play the same protocol, which has a runtime error.
 #[test]
 fn a_fault_that_several_scenes_find_is_reported_once() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tA\tB\t1\t1\t1\t0\n");
@@ -243,7 +245,7 @@ fn advice_has_a_place_and_a_remedy_too() {
         .templates
         .files
         .insert("theme/pale.css".to_string(), theme.into_bytes());
-    // A build only reports slides and pictures that no reader would see.
+    // Without `advice`, a build warns only about slides and pictures that no reader would see.
     assert!(build(&inputs).0.is_some(), "a warning is no mistake");
     golden("unseen", &inputs);
     inputs.extras.advice = true;
@@ -318,7 +320,7 @@ fn every_mistake_in_scenes_has_a_place_and_a_remedy() {
     }
 }
 
-/// Mistakes in how a scene uses its protocol.
+/// Covers errors in how a scene uses its protocol.
 #[test]
 fn every_mistake_in_what_a_scene_plays_has_a_place_and_a_remedy() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
@@ -574,7 +576,7 @@ fn every_mistake_in_settings_and_templates_has_a_place_and_a_remedy() {
     golden("nothing-there", &deck);
 }
 
-/// Whoever knows the news tells somebody, chosen by chance, for ever.
+/// Every node that knows the news keeps telling it to a random node.
 const GOSSIP: &str = include_str!("protocols/gossip.protocol");
 
 #[test]
@@ -621,7 +623,7 @@ fn a_remedy_fits_what_is_there() {
     }
 }
 
-/// If chance can put something off for ever, the message names what holds instead.
+/// If random choices can postpone something forever, the error suggests a weaker claim that holds.
 #[test]
 fn an_unfair_choice_leads_to_a_claim_that_holds() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
@@ -632,6 +634,8 @@ fn an_unfair_choice_leads_to_a_claim_that_holds() {
     golden("remedy-unfair-choice", &deck);
 }
 
+/// Builds a deck and compares its diagnostics with a golden file. Also checks that the build fails
+/// exactly if there is an error, and that the output includes a hint.
 fn golden(name: &str, inputs: &Inputs) {
     let (site, messages) = build(inputs);
     let path = format!("{}/tests/golden/diagnostics/{name}.txt", env!("SYNOD_ROOT"));

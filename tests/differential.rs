@@ -1,6 +1,6 @@
-//! Compares searches over thousands of generated protocols: the reduced search, the same search
-//! without reductions, and a naive explorer that shares neither the reductions nor the tables of
-//! the search.
+//! Differential tests of the checker. Compares three searches over thousands of generated
+//! protocols: the reduced search, the same search without reductions, and a naive explorer that
+//! shares neither the checker's reductions nor its tables.
 //!
 //! `SYNOD_DIFFERENTIAL=20000` compares this many protocols. `SYNOD_DIFFERENTIAL=1234..1235`
 //! compares one, which is useful to reproduce a difference; the report includes the text of the
@@ -12,16 +12,16 @@
 //! - in `checker/symmetry.rs`: ignore a rule that uses `number(self)`, a claim that uses the number
 //!   of an actor in a register, or a sentence that calculates with a number; treat actors that the
 //!   start distinguishes as interchangeable;
-//! - in `checker/dead.rs`: use `carried <= held` where `=` and `>=` need `<`; assume that a
-//!   register never decreases or never changes although it is not declared so; treat a sentence or
-//!   a guard as safe although evaluating it may fail; treat answers as dead whatever their sender
-//!   holds;
-//! - in `checker/question.rs`: treat a crash and the following restart as one transition although a
+//! - in `checker/dead_messages.rs`: use `carried <= held` where `=` and `>=` need `<`; assume that
+//!   a register never decreases or never changes although it is not declared so; treat a sentence
+//!   or a guard as safe although evaluating it may fail; treat answers as dead whatever their
+//!   sender holds;
+//! - in `checker/spec.rs`: treat a crash and the following restart as one transition although a
 //!   claim uses `alive(a)`;
 //! - in `checker/properties.rs`: do not judge claims that read no register; assume that a crash
 //!   affects no claim;
-//! - in `checker/breadth.rs`: do not judge intermediate states; and, detected by the test with many
-//!   threads, report the last of several violating steps instead of the first;
+//! - in `checker/breadth_first.rs`: do not judge intermediate states; and, detected by the test
+//!   with many threads, report the last of several violating steps instead of the first;
 //! - in `checker/model.rs`: let a run end where an actor can still act;
 //! - in `checker/transitions.rs`: let new messages overtake those that wait at the start; check
 //!   only the last of several steps at one moment against step invariants;
@@ -69,11 +69,11 @@ const LARGE: Room = Room {
 };
 /// The number of random walks.
 const WALKS: u32 = 12;
-/// The limit of every generated protocol.
+/// The value of `top`, the limit that every generated protocol declares.
 const LIMIT: i32 = 2;
 /// Both ways in which actors act: on clicks and by themselves.
 const BOTH: [Drive; 2] = [Drive::Step, Drive::Auto];
-/// The maximum length of a goal, in bytes.
+/// The maximum length of a probe in bytes, which leaves a margin below the parser's line limit.
 const LINE_MAX: usize = 380;
 /// The approximate number of the explorer's worlds that the reduced search must reach.
 const PROBES: usize = 6;
@@ -92,13 +92,13 @@ type Tally = BTreeMap<String, u32>;
 /// The result of a comparison.
 #[derive(Default)]
 struct Compared {
-    /// Descriptions for the tally. Empty if the protocol was too large.
+    /// Labels for the tally. Empty if the protocol was too large.
     was: Vec<&'static str>,
     /// Goals that describe worlds seen by the explorer.
     probes: Vec<String>,
 }
 
-/// The numbers of the protocols to compare.
+/// Returns the numbers of the protocols to compare.
 fn cases() -> Range<u32> {
     let Ok(asked) = std::env::var("SYNOD_DIFFERENTIAL") else {
         return 0..sized(200, 1_600);
@@ -135,7 +135,8 @@ fn is_open(report: &Finding) -> bool {
     !report.complete && report.broken.is_none()
 }
 
-/// The question to search for a generated protocol. `None` if its start is impossible.
+/// Builds the search for a generated case, including its start state. Returns `None` if a step on
+/// the way to that state fails.
 fn question<'a>(
     case: &Generated,
     program: &'a Program,
@@ -191,13 +192,13 @@ fn question<'a>(
     Some(question)
 }
 
-/// The number of steps after which a violation shows. An error in a rule shows in the step after
-/// the reported moves.
+/// Returns the number of steps after which a violation occurs. A runtime error in a rule occurs one
+/// step after the reported moves.
 fn level(question: &Question<'_>, wrong: &Violation, moves: &[Move]) -> usize {
     let is_of_rule = matches!(wrong, Violation::Error(_))
         && !is_wrong_after(question, wrong, moves)
         && !cannot_begin(question, wrong, moves);
-    // The choice of a first value is not a step.
+    // Choosing an initial value is a move, but not a step.
     let begun: usize = question
         .start
         .actors
@@ -207,8 +208,7 @@ fn level(question: &Question<'_>, wrong: &Violation, moves: &[Move]) -> usize {
     moves.len().saturating_sub(begun) + usize::from(is_of_rule)
 }
 
-/// Whether the last of these moves chooses a first value with which an actor causes an error
-/// immediately.
+/// Whether one of these moves chooses an initial value that causes a runtime error at once.
 fn cannot_begin(question: &Question<'_>, wrong: &Violation, moves: &[Move]) -> bool {
     let mut world = question.start.clone();
     let is_open = |world: &World| world.actors.iter().any(|actor| !actor.open.is_empty());
@@ -242,6 +242,7 @@ fn is_true(question: &Question<'_>, wrong: &Violation, moves: &[Move]) -> Result
                 false => told("a move cannot be made"),
             };
         };
+        // `taken` already includes the automatic steps, so replay them without adding any.
         let by_itself = Question {
             drive: Drive::Step,
             start: before.clone(),
@@ -273,6 +274,8 @@ fn asks_in_vain(question: &Question<'_>, world: &World) -> bool {
         let did = world.apply(question.rules, step);
         matches!(did, Ok(Some(_))) && take(question, &world, &[next], actor).is_err()
     };
+    // The checker can treat two steps as one transition: a delivery and its handling, or a crash
+    // and its restart. So the error may be in the second of them.
     let mut handled = world
         .flying
         .iter()
@@ -336,6 +339,7 @@ fn beside_naive(
 ) -> Result<(), String> {
     let is_wrong = naive.wrong.is_some();
     must("something is wrong", &reduced.broken.is_some(), &is_wrong)?;
+    // Depths are comparable only if each transition of the checker is one step of the explorer.
     let is_one_to_one = !question.crash_is_restart()
         && (question.drive == Drive::Auto || !queues(question) || question.keeps_order());
     match (&reduced.broken, &naive.wrong) {
@@ -358,7 +362,7 @@ fn beside_naive(
     }
 }
 
-/// Compares the same search on several threads.
+/// Checks that the search gives the same result on two and three threads as on one.
 fn on_threads(question: &Question<'_>, states: usize, one: &Finding) -> Result<(), String> {
     for threads in [2, 3] {
         let other = search(question, states, threads);
@@ -406,7 +410,7 @@ fn beside_walks(question: &Question<'_>, whole: &Finding) -> Result<bool, String
     Ok(false)
 }
 
-/// Compares a complete search with one that has seen only a part.
+/// Checks that a complete search has all the goals and outcomes that a partial one found.
 fn beside_part<'r>(
     all: &Finding,
     goals: impl Iterator<Item = &'r ClaimId>,
@@ -423,7 +427,7 @@ fn beside_part<'r>(
     must("outcomes that only a part has", &ends, &Vec::new())
 }
 
-/// Compares all ways to answer a question. `Err` describes a difference.
+/// Runs every kind of search and compares the results. `Err` describes a difference.
 fn compare(question: &Question<'_>, room: Room) -> Result<Compared, String> {
     let mut compared = Compared::default();
     let reduced = search(question, room.states, 1);
@@ -481,8 +485,7 @@ fn compare(question: &Question<'_>, room: Room) -> Result<Compared, String> {
     Ok(compared)
 }
 
-/// A goal that holds only in this world and in worlds that are the same except for the names of
-/// actors.
+/// Returns a goal condition that describes this world, up to a permutation of actors.
 fn probe(question: &Question<'_>, world: &World) -> String {
     let Rules { program, cluster } = question.rules;
     let (mut text, mut conditions) = (String::new(), Vec::new());
@@ -522,8 +525,8 @@ fn probe(question: &Question<'_>, world: &World) -> String {
             }
         }
     }
-    // The length of a line is limited, and so is how deeply it is nested. What matters is to combine
-    // conditions on different actors.
+    // The parser limits the length and the nesting depth of a line, so drop what does not fit and
+    // group the rest. What matters is to combine conditions on different actors.
     let mut length = text.len();
     conditions.retain(|condition| {
         length += condition.len() + " and ".len() + "()".len();
@@ -544,7 +547,7 @@ fn plain(program: &Program, value: &Value) -> String {
     }
 }
 
-/// The features of texts that are counted.
+/// Snippets of protocol text that mark a feature. The tally counts how often each occurs.
 const MARKS: [&str; 51] = [
     "on crash of q",
     "(q in ",
@@ -599,7 +602,7 @@ const MARKS: [&str; 51] = [
     "first(g in",
 ];
 
-/// The features of a case, from its text and its question.
+/// Returns the tally labels for the features of a case's text and of its search.
 fn features(case: &Generated, question: &Question<'_>) -> Vec<String> {
     let text = case.text();
     let marks = MARKS
@@ -654,7 +657,7 @@ fn features(case: &Generated, question: &Question<'_>) -> Vec<String> {
     marks.chain(asked).collect()
 }
 
-/// The program of a case, without the lines that it leaves out.
+/// Compiles the protocol of a case, and removes the lines that the case omits.
 fn program(case: &Generated) -> Program {
     let whole = read(&case.text()).unwrap_or_else(|told| panic!("{told}\n{}", case.text()));
     let labels: Vec<u8> = case
@@ -665,7 +668,8 @@ fn program(case: &Generated) -> Program {
     without(&whole, &labels)
 }
 
-/// The case with this number. Most cases leave out claims that are already violated at the start.
+/// Generates the case with this number. Most cases leave out claims that are already violated at
+/// the start.
 fn case(nth: u32) -> Generated {
     let mut case = generated(nth);
     let (program, cluster) = (program(&case), Cluster::new(&case.cast, vec![LIMIT]));
@@ -735,7 +739,7 @@ fn reaches(case: &Generated, question: &Question<'_>, probes: &[String]) -> Resu
     must("a world that is not reached", &missed, &None)
 }
 
-/// A difference, with everything needed to reproduce it.
+/// Formats a difference with everything needed to reproduce it.
 fn told(nth: u32, case: &Generated, difference: &str) -> String {
     format!(
         "SYNOD_DIFFERENTIAL={nth}..{}: {difference}\n{case}",
@@ -763,13 +767,14 @@ fn reductions_keep_every_verdict_goal_and_outcome_of_generated_protocols() {
         "{} differences; the first:\n{first}",
         differences.len()
     );
+    // The expected frequencies only hold for a large sample.
     if cases.len() >= 1_000 {
         assert_many(&tally, u32::try_from(cases.len()).expect("a few thousand"));
     }
 }
 
-/// Where readers decide which message arrives next, the search finds something wrong after as many
-/// moves as the explorer.
+/// When readers decide which message arrives next, the search finds a violation after the same
+/// number of moves as the explorer.
 #[test]
 fn nobody_needs_fewer_moves_than_the_search() {
     let (mut broken, mut whole) = (0, 0);
@@ -782,6 +787,8 @@ fn nobody_needs_fewer_moves_than_the_search() {
         if program.keeps_order() || queues(&question) || !question.start.flying.is_empty() {
             continue;
         }
+        // Multiplicative hashing with the golden ratio turns the case number into a pseudorandom
+        // mask of the messages that wait for readers.
         let drive = Drive::Network(u64::from(nth).wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 32);
         let faults = Faults {
             duplicates: false,
@@ -830,8 +837,8 @@ fn nobody_needs_fewer_moves_than_the_search() {
     );
 }
 
-/// Where runs have only so many clicks, or channels hold only so many messages, all searches see the
-/// same as the explorer, which counts them in its own way.
+/// With a bound on clicks or on messages per channel, all searches agree with the explorer, which
+/// enforces the bounds independently.
 #[test]
 fn bounds_of_runs_keep_every_verdict_goal_and_outcome() {
     let (mut tally, mut cut) = (Tally::new(), 0);
@@ -841,12 +848,14 @@ fn bounds_of_runs_keep_every_verdict_goal_and_outcome() {
         let Some(question) = question(&case, &program, &cluster) else {
             continue;
         };
+        // Cycle through a bound on channels, on clicks, and on both, each with the values 1 and 2.
         let most = u16::try_from(nth / 3 % 2).expect("it is small");
         let within = Within {
             clicks: (nth % 3 != 0).then_some(most + 1),
             per_channel: (nth % 3 != 1).then_some(most + 1),
         };
-        // What waits at the start is part of its receiver, and a copy that must arrive is a second
+        // The checker and the explorer count differently in these cases: a message queued at the
+        // start is part of its receiver's state, and a duplicate that must arrive is a second
         // message.
         let waits = question
             .start
@@ -875,7 +884,7 @@ fn bounds_of_runs_keep_every_verdict_goal_and_outcome() {
     );
 }
 
-/// A search that ends is never taken for one that would not.
+/// The heuristic that detects unbounded state spaces never fires for a finite one.
 #[test]
 fn only_endless_protocols_are_taken_for_endless_ones() {
     let (mut finite, mut endless) = (0, 0);
@@ -956,7 +965,7 @@ fn assert_many(tally: &Tally, cases: u32) {
     }
 }
 
-/// The protocols of the deck, with casts that are small enough even for the explorer.
+/// Uses the protocols of the shipped deck, with casts that are small enough even for the explorer.
 #[test]
 #[ignore = "slow: tests/run full"]
 fn reductions_keep_every_verdict_goal_and_outcome_of_the_deck() {
@@ -1044,10 +1053,11 @@ fn reductions_keep_every_verdict_goal_and_outcome_of_the_deck() {
     assert!(smaller >= 10, "reductions change something: {smaller}");
 }
 
-/// Tests `possible` with the goals and invariants of generated protocols: each one from everywhere,
-/// and from states in which another one holds.
+/// Tests `possible` with the goals and invariants of generated protocols. Each must stay reachable
+/// from the states in which the next one holds, and the last from every state.
 #[test]
 fn what_must_stay_possible_is_stuck_where_the_explorer_is() {
+    // The bits of the index are: 1 for stuck, 2 for confirmed by the explorer, 4 for lossless.
     let mut tally = [0; 8];
     for nth in cases().take(sized(32, 80)) {
         let case = case(nth);
@@ -1131,7 +1141,7 @@ fn what_must_stay_possible_is_stuck_where_the_explorer_is() {
     assert!(tally.iter().all(|count| *count > sized(0, 1)), "{tally:?}");
 }
 
-/// A role that never rests. While it goes on, all others must still act.
+/// A role that never stops acting. Fairness requires that all others still get their turn.
 const CLOCK: &str = "role clock outside
     ticks = no or yes
     action tick
@@ -1143,7 +1153,8 @@ const CLOCK: &str = "role clock outside
 ";
 
 /// Tests `eventually` with the goals and invariants of generated protocols, and with their
-/// negations: each one from the start, and from states in which another one holds.
+/// negations. Each is required after the states in which the next one holds, and the last from the
+/// start.
 #[test]
 fn what_must_happen_happens_unless_there_is_a_fair_loop_without_it() {
     let mut tally = Tally::new();
@@ -1179,7 +1190,8 @@ fn what_must_happen_happens_unless_there_is_a_fair_loop_without_it() {
         let Some(begun) = question(&case, &program, &cluster) else {
             continue;
         };
-        // The explorer loses messages one by one, and handles those that wait in their order.
+        // Skip what the explorer models differently: it loses messages one by one, and handles
+        // queued messages in order.
         let is_odd = case.duplicates
             || (begun.keeps_order() && case.losses)
             || (queues(&begun) && !begun.keeps_order() && !case.auto);
@@ -1232,13 +1244,14 @@ fn what_must_happen_happens_unless_there_is_a_fair_loop_without_it() {
     }
 }
 
-/// The claims that searches check in each state.
+/// Returns the claims that searches check in each state: invariants and goals.
 fn of_states(program: &Program) -> impl Iterator<Item = &Claim> {
     let is_of_states = |it: &&Claim| matches!(it.kind, ClaimKind::Invariant | ClaimKind::Goal);
     program.claims.iter().filter(is_of_states)
 }
 
-/// Compares the search for a fair loop with the explorer's. `None` if there are too many states.
+/// Compares the search for a fair loop with the explorer's, and returns a label for the tally.
+/// Returns `None` if evaluating the claim causes an error.
 fn compare_futures(
     question: &Question<'_>,
     future: &Future,

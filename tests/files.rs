@@ -1,5 +1,5 @@
-//! Reading and writing when there is something unexpected in the place of a file: links, pipes,
-//! folders, devices, the user's own files.
+//! Tests how commands handle something unexpected where they read or write a file: symlinks, pipes,
+//! folders, devices, and the user's own files.
 
 use crate::binary::synod_binary;
 use crate::command::{command, deck, holds, said, synod};
@@ -11,7 +11,7 @@ use std::process::{Command, Output, Stdio};
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
-/// The maximum time for a command that has almost nothing to do.
+/// How long a command with almost nothing to do may take before it counts as hanging.
 const PATIENCE: Duration = Duration::from_secs(240);
 
 /// Runs `synod` in `folder`. The test fails if the command blocks on a pipe.
@@ -38,7 +38,7 @@ fn pipe(path: &Path) {
     assert!(made.expect("mkfifo starts").success());
 }
 
-/// A deck, and next to it a folder with precious files that must not be touched.
+/// Creates a deck, and next to it a folder `precious` whose files no command may touch.
 fn with_precious() -> TempDir {
     let folder = deck();
     fs::create_dir(folder.path().join("precious")).expect("it is new");
@@ -71,7 +71,7 @@ fn assert_precious(folder: &Path, when: &str) {
     }
 }
 
-/// A malicious deck may contain links in every place where a build writes something.
+/// A malicious deck may contain a symlink at any path that a build writes to.
 #[test]
 fn nothing_is_written_through_a_link() {
     for (place, target) in [
@@ -112,7 +112,7 @@ fn nothing_is_written_through_a_link() {
     }
 }
 
-/// The folders of translations, and of the decks of a site, are not links either.
+/// The output folders of translations, and of the decks of a site, must not be symlinks either.
 #[test]
 fn nothing_is_written_through_a_link_to_a_folder() {
     let folder = with_precious();
@@ -279,6 +279,7 @@ fn what_is_too_large_says_its_size_and_the_limit() {
     }
 }
 
+/// Formats a number of seven to nine digits the way Synod's messages do.
 fn synod_grouped(size: u64) -> String {
     let (millions, rest) = (size / 1_000_000, size % 1_000_000);
     format!("{millions},{:03},{:03}", rest / 1_000, rest % 1_000)
@@ -335,7 +336,7 @@ fn folders_without_end_are_told() {
             .contains("more than 1,000 files and folders"),
         "{output:?}"
     );
-    // The same with too many files.
+    // The same limit applies to plain files.
     let folder = deck();
     fs::create_dir(folder.path().join("templates")).expect("it is new");
     for nth in 0..1_001 {
@@ -419,7 +420,7 @@ fn an_archive_replaces_archives_of_ours_only() {
     assert_eq!(left, ["deck.zip"]);
 }
 
-/// The drafts of some versions are files, and those of others are folders.
+/// A killed command leaves draft files behind or, in some versions of Synod, draft folders.
 #[test]
 fn what_a_killed_command_left_is_cleared_away_and_nothing_else() {
     let folder = deck();
@@ -477,7 +478,7 @@ fn an_export_replaces_only_what_it_wrote() {
         );
         fs::write(specs.join(name), before).expect("it can be written");
     }
-    // Without the list, our files are still recognized.
+    // Exported files are recognised even without the list in `.synod-export`.
     fs::remove_file(specs.join(".synod-export")).expect("it was written");
     let text = fs::read_to_string(&protocol).expect("it is there");
     fs::write(&protocol, text.replace("holding", "busy")).expect("it can be written");

@@ -1,5 +1,6 @@
-//! Plays thousands of random runs of the deck's scenes in Rust, and writes them as lines that a
-//! JavaScript engine can compare with the player's runs.
+//! Plays thousands of random runs in Rust and serialises them as JSON lines, against which
+//! `tests/player/compare.mjs` checks the JavaScript player. Also provides the protocols and scenes
+//! that other tests share.
 
 use crate::suite::sized;
 use serde_json::{Value, json};
@@ -44,17 +45,17 @@ fn switched_runs() -> u32 {
     sized(2, 8)
 }
 
-/// A protocol with errors in rules and with actors that never come to rest.
+/// A protocol with runtime errors and with actors that never stop acting.
 pub const LIMITS: &str = include_str!("player/limits.protocol");
-/// A protocol of lists and sets.
+/// A protocol that uses lists and sets.
 const LISTS: &str = include_str!("player/lists.protocol");
-/// A protocol of records, tables and loops.
+/// A protocol that uses records, tables and loops.
 const TABLES: &str = include_str!("player/tables.protocol");
 /// A protocol whose channels keep messages in order.
 const ORDERED: &str = include_str!("player/ordered.protocol");
 /// A protocol whose actions have parameters.
 pub const CHOICES: &str = include_str!("player/choices.protocol");
-/// Scenes of it.
+/// Scenes that play [`CHOICES`].
 const CHOSEN: &str = "[scene.choices]\nprotocol = \"choices\"\ncast = { node = 3 }\ndrive = \"auto\"\n\
     faults = [\"kill\", \"restart\"]\nseeds = [3, 4]\nswitches = true\n\
     [scene.choices-told]\nprotocol = \"choices\"\ncast = { node = 3 }\nseeds = [5, 6]\nstory = [\n\
@@ -62,53 +63,53 @@ const CHOSEN: &str = "[scene.choices]\nprotocol = \"choices\"\ncast = { node = 3
     { say = \"Two.\", do = \"node 1: help node 3\", until = \"node 3 gets job\" }]\n";
 /// A protocol that chooses members of sets.
 pub const RANKS: &str = include_str!("player/ranks.protocol");
-/// Scenes of it.
+/// Scenes that play [`RANKS`].
 const RANKED: &str = "[scene.ranks]\nprotocol = \"ranks\"\ncast = { node = 3 }\ndrive = \"auto\"\n\
     faults = [\"kill\", \"restart\"]\nseeds = [3, 4]\n\
     [scene.ranks-steps]\nprotocol = \"ranks\"\ncast = { node = 2 }\nseeds = [5, 6]\n\
     find = \"ahead\"\n";
-/// A protocol in which actors begin with any of several values.
+/// A protocol whose registers have several possible initial values.
 pub const BEGINNINGS: &str = include_str!("player/beginnings.protocol");
-/// Scenes of it.
+/// Scenes that play [`BEGINNINGS`].
 const BEGUN: &str = "[scene.beginnings]\nprotocol = \"beginnings\"\ndrive = \"auto\"\n\
     cast = { coordinator = 1, participant = 3 }\nfaults = [\"kill\", \"restart\"]\n\
     seeds = [3, 4, 5, 6]\nswitches = true\n\
     [scene.beginnings-steps]\nprotocol = \"beginnings\"\n\
     cast = { coordinator = 1, participant = 2 }\nseeds = [3, 4, 5, 6]\n\
     start = [\"participant 1: vote no\"]\n";
-/// A protocol whose claims count messages under way.
+/// A protocol whose claims count messages in flight.
 pub const TOKENS: &str = include_str!("player/tokens.protocol");
-/// Scenes of it.
+/// Scenes that play [`TOKENS`].
 const COUNTED: &str = "[scene.tokens]\nprotocol = \"tokens\"\ndrive = \"auto\"\ncast = { node = 3 }\n\
     faults = [\"kill\", \"restart\", \"drop\", \"isolate\"]\nseeds = [3, 4]\nswitches = true\n\
     [scene.tokens-found]\nprotocol = \"tokens\"\ncast = { node = 3 }\nfind = \"long_way\"\n";
-/// A protocol in which a traitor tells each receiver something else.
+/// A protocol in which a traitor sends a different order to each receiver.
 pub const GENERALS: &str = include_str!("protocols/byzantine.protocol");
-/// Scenes of it.
+/// Scenes that play [`GENERALS`].
 const LIED: &str = "[scene.generals]\nprotocol = \"generals\"\ndrive = \"auto\"\n\
     cast = { commander = 1, lieutenant = 3 }\nseeds = [3, 4, 5]\n\
     [scene.generals-steps]\nprotocol = \"generals\"\ncast = { commander = 1, lieutenant = 2 }\n\
     seeds = [3, 4]\nstory = [{ say = \"A lie.\", do = [\"commander 1: loyal no\", \
     \"commander 1: deceive lieutenant 1: retreat, lieutenant 2: attack\"], \
     until = \"lieutenant gets order\" }]\n";
-/// A protocol in which actors are told of crashes.
+/// A protocol in which actors are notified of crashes.
 const CRASHES: &str = include_str!("player/crashes.protocol");
-/// Scenes of it.
+/// Scenes that play [`CRASHES`].
 const CRASHED: &str = "[scene.crashes]\nprotocol = \"crashes\"\ncast = { node = 4 }\ndrive = \"auto\"\n\
     faults = [\"kill\", \"restart\", \"drop\"]\nseeds = [3, 4]\ndead = [\"node 4\"]\n\
     switches = true\n\
     [scene.crashes-steps]\nprotocol = \"crashes\"\ncast = { node = 3 }\n\
     faults = [\"kill\", \"isolate\"]\ndead = [\"node 1\", \"node 2\"]\n";
-/// Scenes of it.
+/// Scenes that play [`ORDERED`].
 const IN_ORDER: &str = "[scene.in-order]\nprotocol = \"ordered\"\ncast = { client = 2, box = 2 }\n\
     drive = \"auto\"\nfaults = [\"kill\", \"restart\", \"drop\", \"isolate\"]\nseeds = [3, 4]\n\
     [scene.in-order-steps]\nprotocol = \"ordered\"\ncast = { client = 2, box = 2 }\n\
     faults = [\"kill\", \"restart\", \"drop\"]\nseeds = [5, 6]\n\
     [scene.in-order-found]\nprotocol = \"ordered\"\ncast = { client = 1, box = 2 }\n\
     find = \"heard_in_order\"\n";
-/// A protocol whose messages wait for readers.
+/// A protocol whose messages readers deliver by hand.
 const SEAT: &str = include_str!("../lessons/one-seat/protocols/ask.protocol");
-/// Scenes of it.
+/// Scenes that play [`SEAT`].
 const DELIVERED: &str = "[scene.delivered]\nprotocol = \"seat\"\ndrive = \"network\"\n\
     cast = { customer = 2, server = 3 }\nwaits = [\"ask\", \"book\"]\n\
     start = [\"customer 1\", \"customer 2\"]\nfaults = [\"kill\", \"restart\"]\n\
@@ -117,20 +118,21 @@ const DELIVERED: &str = "[scene.delivered]\nprotocol = \"seat\"\ndrive = \"netwo
     cast = { customer = 1, server = 2 }\nlimits = { attempts = 6 }\n";
 /// A protocol whose actors send to their neighbours.
 const RING: &str = include_str!("protocols/ring.protocol");
-/// A scene of it.
+/// A scene that plays [`RING`].
 const AROUND: &str = "[scene.ring]\nprotocol = \"ring\"\ncast = { node = 4 }\ndrive = \"auto\"\n\
     faults = [\"kill\", \"restart\", \"duplicate\"]\nseeds = [3, 4]\n";
-/// Protocols whose actors look at each other's registers.
+/// Protocols whose actors read each other's registers.
 const DIJKSTRA: &str = include_str!("protocols/dijkstra.protocol");
 const BAKERY: &str = include_str!("protocols/bakery.protocol");
-/// Scenes of them. In the first one, too few values lead into a loop.
+/// Scenes that play [`DIJKSTRA`] and [`BAKERY`]. In the first, `k` is too small, which leads to a
+/// loop.
 const SHARED: &str = "[scene.dijkstra-few]\nprotocol = \"dijkstra\"\ncast = { node = 4 }\n\
     drive = \"auto\"\nlimits = { k = 2 }\nfind = \"repaired\"\n\
     [scene.dijkstra]\nprotocol = \"dijkstra\"\ncast = { node = 4 }\ndrive = \"auto\"\n\
     seeds = [3, 4, 5]\n\
     [scene.bakery]\nprotocol = \"bakery\"\ncast = { process = 3 }\n\
     faults = [\"kill\", \"restart\"]\nseeds = [3, 4]\n";
-/// Two eaters need two forks each. Each may end up with one.
+/// A protocol that can deadlock: two eaters need two forks each, and each may get only one.
 pub const FORKS: &str = "role fork\n    owner = none  \"belongs to\"\n    on ask() from n\n        \
     when owner = none\n        owner = n\n        send yours() to n\nrole eater\n    \
     has = 0  \"forks\"\n    asked = {}\n    action ask(f in forks - asked) by hand\n        \
@@ -138,23 +140,23 @@ pub const FORKS: &str = "role fork\n    owner = none  \"belongs to\"\n    on ask
     add f to asked\n        send ask() to f\n    on yours()\n        has = has + 1\n\
     channels lose nothing\npossible a_meal\n    some e in eaters: e.has = 2\n    \
     say \"{forks} are taken, and nobody has both.\"\n";
-/// Scenes of it.
+/// A scene that shows the deadlock of [`FORKS`].
 const STUCK: &str = "[scene.stuck]\nprotocol = \"forks\"\ncast = { fork = 2, eater = 2 }\n\
     drive = \"auto\"\nfind = \"a_meal\"\n";
-/// Protocols that say what must eventually happen.
+/// Protocols with `eventually` claims.
 const PHILOSOPHERS: &str = include_str!("protocols/philosophers.protocol");
 const TOKEN: &str = include_str!("protocols/token.protocol");
-/// A scene that ends in a loop, and one that just ends.
+/// Scenes that violate an `eventually` claim: one ends in a loop, and the other just stops.
 const FOREVER: &str = "[scene.starving]\nprotocol = \"philosophers\"\nwithout = [\"clean\"]\n\
     cast = { philosopher = 3 }\nfind = \"nobody_starves\"\n\
     [scene.no-turn]\nprotocol = \"token\"\ncast = { node = 3 }\nfaults = [\"drop\"]\n\
     find = \"a_turn\"\n";
-/// Scenes of it.
+/// Scenes that play [`TABLES`].
 const TABLED: &str = "[scene.tables]\nprotocol = \"tables\"\ncast = { client = 3, box = 2 }\n\
     faults = [\"kill\", \"restart\", \"drop\"]\nseeds = [3, 4]\n\
     [scene.late-tables]\nprotocol = \"tables\"\ncast = { client = 2, box = 2 }\ndrive = \"auto\"\n\
     seeds = [5, 6]\nstart = [\"client 1\", \"client 2\"]\n";
-/// A scene of it.
+/// Scenes that play [`LISTS`].
 const LISTED: &str = "[scene.lists]\nprotocol = \"lists\"\ncast = { client = 3, keeper = 2 }\n\
     faults = [\"kill\", \"restart\", \"drop\", \"isolate\", \"duplicate\"]\nseeds = [3, 4]\n\
     [scene.lists-found]\nprotocol = \"lists\"\ncast = { client = 2, keeper = 3 }\nfind = \"all_know\"\n";
@@ -187,28 +189,28 @@ const PUT_BACK: &str = "[scene.lacking]\nprotocol = \"paxos\"\nwithout = [\"adop
     cast = { client = 2, proposer = 2, acceptor = 2, learner = 1 }\n\
     [scene.with-one]\nprotocol = \"paxos\"\nwithout = [\"adopt\", \"fence\"]\ndrive = \"auto\"\n\
     cast = { client = 2, proposer = 2, acceptor = 2, learner = 1 }\n";
-/// Scenes of it.
+/// Scenes that play [`LIMITS`].
 pub const ENDLESS: &str = "[scene.endless]\nprotocol = \"limits\"\ncast = { client = 5, worker = 3 }\n\
     drive = \"auto\"\nfaults = [\"restart\"]\ndead = [\"worker 3\"]\nseeds = [1, 2]\n\
     [scene.endless-steps]\nprotocol = \"limits\"\ncast = { client = 5, worker = 2 }\nfaults = [\"kill\", \"drop\"]\n\
     demo = [\"kill client 1\"]\n";
 
-/// The scenes of the deck, by name.
+/// Returns the scenes of the shipped deck, by name.
 pub fn scenes() -> BTreeMap<String, Scene> {
     deck(&content("scenes.toml"))
 }
 
-/// Scenes of Paxos with many actors, by name.
+/// Returns the scenes of Paxos with many actors, by name.
 pub fn large() -> BTreeMap<String, Scene> {
     deck(LARGE.as_bytes())
 }
 
-/// Scenes of the deck's protocols, by name.
+/// Parses scenes that play the protocols of the shipped deck.
 pub fn deck(scenes: &[u8]) -> BTreeMap<String, Scene> {
     deck_in("en", scenes)
 }
 
-/// Does the same with the texts of another language.
+/// Parses scenes that play the protocols of the shipped deck, with the texts of `language`.
 pub fn deck_in(language: &str, scenes: &[u8]) -> BTreeMap<String, Scene> {
     let protocols = [
         "single",
@@ -222,27 +224,27 @@ pub fn deck_in(language: &str, scenes: &[u8]) -> BTreeMap<String, Scene> {
     read(language, &protocols, scenes)
 }
 
-/// A file of the deck.
+/// Reads a file of the shipped deck.
 pub fn content(path: &str) -> Vec<u8> {
     file(&format!("content/{path}"))
 }
 
-/// The built-in texts of pages in a language.
+/// Returns the built-in interface texts of a language.
 pub fn words(language: &str) -> Words {
     built_in::words(language, &built_in::sources(), &mut Diagnostics::new())
 }
 
-/// A file of the project.
+/// Reads a file, given its path from the root of the repository.
 pub fn file(path: &str) -> Vec<u8> {
     std::fs::read(format!("{}/{path}", env!("SYNOD_ROOT"))).expect("it is there")
 }
 
-/// The scenes that play [`LIMITS`], by name.
+/// Returns the scenes that play [`LIMITS`], by name.
 pub fn endless() -> BTreeMap<String, Scene> {
     read("en", &[("limits", LIMITS.into())], ENDLESS.as_bytes())
 }
 
-/// The scenes that play protocols with other features, by name.
+/// Returns the scenes that cover the other features of the protocol language, by name.
 fn values(language: &str) -> BTreeMap<String, Scene> {
     let texts = [
         ("lists", LISTS.into()),
@@ -280,7 +282,7 @@ fn protocols(texts: &[(&str, Vec<u8>)], found: &mut Diagnostics) -> Protocols {
     protocols
 }
 
-/// The names that readers see in a language. In English, they are those of the protocols.
+/// Returns the display names of roles for a language. English uses the names in the protocols.
 fn called(language: &str) -> RoleNames {
     let all = match language {
         "de" => vec![
@@ -303,7 +305,8 @@ fn called(language: &str) -> RoleNames {
         .collect()
 }
 
-/// Scenes that play these protocols, by name.
+/// Parses protocols and the scenes that play them, and returns the scenes by name. Panics on
+/// errors.
 pub fn read(language: &str, texts: &[(&str, Vec<u8>)], scenes: &[u8]) -> BTreeMap<String, Scene> {
     let mut found = Diagnostics::new();
     let protocols = protocols(texts, &mut found);
@@ -318,13 +321,13 @@ pub fn read(language: &str, texts: &[(&str, Vec<u8>)], scenes: &[u8]) -> BTreeMa
         .collect()
 }
 
-/// One line for each scene that plays, each followed by the lines of its runs. Also returns the
-/// number of runs.
+/// Returns the reference runs as JSON lines, and their number. Each playable scene has a header
+/// line, followed by one line for each of its runs.
 pub fn lines() -> (String, u32) {
     some_lines(1)
 }
 
-/// Does the same with only one out of `of` runs per scene.
+/// Returns reference runs in the same format, but only one in `divisor` for each scene.
 pub fn some_lines(of: u32) -> (String, u32) {
     let mut lines = String::new();
     let mut count = 0;
@@ -356,7 +359,7 @@ pub fn some_lines(of: u32) -> (String, u32) {
             } else {
                 diagram(variant)
             };
-            // A variant lacks one more line, or has one that is `off`.
+            // A variant either omits one more line or enables one that is `off`.
             let without: Vec<&String> = scene
                 .switchable()
                 .filter(|label| variant.lacks(label))
@@ -377,6 +380,7 @@ pub fn some_lines(of: u32) -> (String, u32) {
             add(line, &name, &scene, variant, runs.div_ceil(of));
         }
     }
+    // Restoring a line in the page must give the same runs as a scene that never omitted it.
     let put_back = deck(PUT_BACK.as_bytes());
     let play = |name: &str| put_back[name].play.as_ref().expect("it plays");
     let (lacking, with_one) = (play("lacking"), play("with-one"));
@@ -386,8 +390,8 @@ pub fn some_lines(of: u32) -> (String, u32) {
     (lines, count)
 }
 
-/// Does the same for a few scenes in another language. Runs that end in an error are left out
-/// because Rust only has those messages in English.
+/// Returns reference runs for a few scenes in another language. Runs that end in an error are left
+/// out, because Rust has those messages only in English.
 pub fn lines_in(language: &str) -> (String, u32) {
     let mut lines = String::new();
     let mut count = 0;
@@ -402,11 +406,13 @@ pub fn lines_in(language: &str) -> (String, u32) {
     (lines, count)
 }
 
+/// Returns the line that makes the player open a scene, with the diagram and beats that it must
+/// show.
 fn opens(scene: &Play) -> Value {
     json!({ "scene": wire::scene(scene), "diagram": diagram(scene), "beats": beats(scene) })
 }
 
-/// The scenes that play [`SWITCHED`], with their search results.
+/// Returns the scenes of [`SWITCHED`], with their search results.
 fn switched() -> BTreeMap<String, Scene> {
     let mut found = Diagnostics::new();
     let texts = [
@@ -440,12 +446,12 @@ fn switched() -> BTreeMap<String, Scene> {
         .collect()
 }
 
-/// Plays a run of random clicks in Rust, and returns it with its link. `whole` is the scene in the
-/// page, and `scene` is the same or a variant with a line struck out. The first run is the story of
-/// the slide. Others start with the story and leave it.
+/// Plays a run of random clicks, and returns it as a JSON line. `base_scene` is the scene in the
+/// page, and `scene` is the same or one of its variants. Run 0 is the slide's story. Other even
+/// runs start with the story and leave it at a random time.
 fn run(name: &str, whole: &Play, scene: &Play, nth: u32) -> String {
     let mut chance = Stream::new([nth, 0, 0, 9]);
-    // With a line struck out, the page tells the run that a search has found, if there is one.
+    // For a variant, the page narrates the run that a search found, if there is one.
     let (story, teller) = match scene.changed.is_some() && scene.story.verdict.is_some() {
         true => (1, scene),
         false => (0, whole),
@@ -455,6 +461,7 @@ fn run(name: &str, whole: &Play, scene: &Play, nth: u32) -> String {
     } else {
         chance.below(scene.timings.len() as u32)
     };
+    // Run 0 leaves only after the longest possible run has ended, so it plays the whole story.
     let leaves = match nth {
         _ if teller.story.beats.is_empty() => None,
         0 => Some(RUN_MS_MAX + 1),
@@ -480,6 +487,7 @@ fn run(name: &str, whole: &Play, scene: &Play, nth: u32) -> String {
             },
         );
     }
+    // Every third run is cut off at a random time, to compare unfinished runs as well.
     let until = if nth % 3 == 2 {
         Some(chance.below(8_000))
     } else {
@@ -533,13 +541,15 @@ fn run(name: &str, whole: &Play, scene: &Play, nth: u32) -> String {
     format!("{run}\n")
 }
 
-/// The sentences of the slide's story, if they are the protocol's.
+/// Returns the sentences of the slide's story if they were generated from the protocol, and nothing
+/// if the author wrote them.
 fn beats(scene: &Play) -> Vec<&str> {
     let beats = scene.story.beats.iter().filter(|_| !scene.story.is_said());
     beats.map(|beat| beat.text.as_str()).collect()
 }
 
-/// The diagram of the slide's story: its texts with their positions, and its lines, in order.
+/// Draws the space-time diagram of the slide's story, and returns its positioned texts and its
+/// lines, sorted.
 fn diagram(scene: &Play) -> Vec<String> {
     let roles: Vec<String> = scene
         .program
@@ -570,7 +580,7 @@ fn diagram(scene: &Play) -> Vec<String> {
     parts
 }
 
-/// The separate lines in the data of an SVG path.
+/// Splits the data of an SVG path at each move command.
 fn lines_of(path: &str) -> Vec<String> {
     path.split('M')
         .skip(1)
@@ -585,7 +595,7 @@ fn play(stage: Stage<'_>, clicks: &[Click], until: Until) -> (Timeline, Option<R
     (run, fault)
 }
 
-/// What the page says about an error, or part of it.
+/// Returns the text that the player shows for a runtime error, or a part of that text.
 fn said(fault: &RuntimeError) -> String {
     match fault.message.as_str() {
         cut if cut.starts_with("the run still goes on ") => {
@@ -598,12 +608,14 @@ fn said(fault: &RuntimeError) -> String {
     }
 }
 
-/// Random clicks. On average, five out of `acts` do something other than letting an actor act.
+/// Generates random clicks. Each draws one of `n_kinds` kinds: the first five are faults and
+/// explicit choices, and the rest let an actor act.
 fn clicks(scene: &Play, acts: u32, chance: &mut Stream) -> Vec<Click> {
     let size = u32::from(scene.cluster.size());
     let mut at = 0;
     let mut clicks = Vec::new();
     for _ in 0..chance.below(25) {
+        // The first factor is often zero, so that many clicks happen at the same time.
         at += chance.below(4) * chance.below(900);
         let mut anybody = || ActorId(chance.below(size) as u8);
         let (one, other) = (anybody(), anybody());
@@ -641,7 +653,7 @@ fn clicks(scene: &Play, acts: u32, chance: &mut Stream) -> Vec<Click> {
     clicks
 }
 
-/// Each event and the world after it, in the same format as in `tests/player/compare.mjs`.
+/// Formats each event and the state after it, in the same format as `tests/player/compare.mjs`.
 fn in_words(scene: &Play, run: &Timeline) -> Vec<String> {
     let mut world = scene.opening.clone();
     let one = |event: &Event| {

@@ -1,9 +1,10 @@
-//! Answers from which readers choose before a story: the build proves that exactly one is right.
+//! Tests guesses, the multiple-choice questions before a story. The build must prove that exactly
+//! one answer is right.
 
 use crate::deck::{build, inputs, page};
 use synod::site::Inputs;
 
-/// Two clients shout at two replicas, which may hear them in different orders.
+/// Two clients broadcast to two replicas, which may receive the requests in different orders.
 const SHOUT: &str = r#"
 role client outside
     asked = no or yes
@@ -46,7 +47,7 @@ fn deck(scene: &str) -> Inputs {
     deck
 }
 
-/// The page of the slide with these answers, or the messages.
+/// Builds a slide with these answers. Returns its page, or the diagnostics if the build fails.
 fn answered(answers: &str) -> Result<String, String> {
     let (site, messages) = build(&deck(&format!("{STORY}guess = [\n{answers}]\n")));
     site.map(|site| page(&site, "index.html")).ok_or(messages)
@@ -96,7 +97,8 @@ fn exactly_one_answer_must_be_right() {
     );
 }
 
-/// A deck with six slides, each with the same story and these answers.
+/// Returns a deck of six slides with the same story and answers. Six slides can be divided evenly
+/// among two or three answers.
 fn six(answers: &str) -> Inputs {
     let row = "Order\tTwo ask.\tSame order?\tThey differ\n";
     let table = format!("title\tsubtitle\tquestion\theadline\n{}", row.repeat(6));
@@ -113,7 +115,8 @@ fn six(answers: &str) -> Inputs {
     deck
 }
 
-/// The place of the right answer on each of the slides, on the screen and on paper.
+/// Returns the position of the right answer on each slide, after checking that it is the same on
+/// screen and in print.
 fn places(answers: &str) -> Vec<usize> {
     let (site, messages) = build(&six(answers));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
@@ -163,6 +166,7 @@ fn numbers_stay_in_order() {
     let number =
         |n: usize| format!("  {{ say = \"{n}\", when = \"count(replica(1).log) = {n}\" }},\n");
     let places = places(&format!("{}{}{}", number(0), number(1), number(2)));
+    // The right answer is the largest, so it is last in ascending and first in descending order.
     assert_eq!(
         places.iter().filter(|place| **place == 2).count(),
         3,
@@ -220,7 +224,7 @@ fn an_answer_may_be_about_every_run() {
     assert!(!right(&every("short")));
 }
 
-/// A question about an idea has nothing to do with the run.
+/// The answer to a conceptual question cannot be derived from the run.
 #[test]
 fn an_author_may_say_which_answer_is_right() {
     let page = answered("  { say = \"A\" },\n  { say = \"B\", right = true },\n");
@@ -234,7 +238,8 @@ fn an_author_may_say_which_answer_is_right() {
     );
 }
 
-/// Readers can break the same claim, in other ways. Other claims must still hold.
+/// If a story ends by violating a claim, readers may violate that claim in other ways too. Other
+/// claims must still hold.
 #[test]
 fn a_story_may_end_by_breaking_a_claim() {
     let (site, messages) = build(&deck(STORY));

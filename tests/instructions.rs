@@ -23,11 +23,12 @@ type Files = BTreeMap<String, Vec<u8>>;
     ignore = "instructions are only recorded for x86-64"
 )]
 fn builds_take_no_more_instructions_than_before() {
+    // The difference between the two decks is the cost of 200 slides without the fixed costs.
     let [few, many] = [24, 224].map(|n_slides| instructions(&texts(n_slides), &["build"]));
     let mut kept = Files::new();
     let folder = Path::new(env!("SYNOD_ROOT")).join("tests/kept/first/content");
     walk(&folder, "", &mut kept);
-    // Its own settings ask for its own templates.
+    // The deck's own settings would require its own templates.
     kept.insert("deck.toml".into(), SETTINGS.into());
 
     let thousands = [
@@ -41,7 +42,7 @@ fn builds_take_no_more_instructions_than_before() {
     ]
     .map(|(what, count)| (what, count / 1_000));
 
-    // Each kind of processor has other instructions.
+    // Counts depend on the instruction set, so each architecture has its own baseline.
     let file = format!("instructions-{}.txt", std::env::consts::ARCH);
     no_more_than_before(&file, &thousands);
 }
@@ -50,6 +51,8 @@ fn builds_take_no_more_instructions_than_before() {
 fn a_slide_takes_no_longer_in_a_larger_deck() {
     for command in [&["check"][..], &["translate", "fr"]] {
         let [small, medium, large] = [40, 80, 640].map(|n| instructions(&mixed(n), command));
+        // Compare the marginal cost per slide from 40 to 80 slides with that from 80 to 640.
+        // Anything quadratic makes the second one larger.
         let (early, late) = ((medium - small) / 40, (large - medium) / 560);
         assert!(
             late <= early + early / 10,
@@ -59,7 +62,7 @@ fn a_slide_takes_no_longer_in_a_larger_deck() {
     }
 }
 
-/// A deck with this many slides of text.
+/// Returns a deck of text-only slides.
 fn texts(n_slides: usize) -> Files {
     let row = |nth| format!("Slide {nth}\tAn *acceptor* answers with its last vote.\n");
     let rows: String = (0..n_slides).map(row).collect();
@@ -70,8 +73,8 @@ fn texts(n_slides: usize) -> Files {
     files.map(|(name, text)| (name.into(), text.into())).into()
 }
 
-/// A deck in two languages with links, formulas, texts that have to be measured, and a picture. Its
-/// slides are numbered in steps of ten.
+/// Returns a deck in two languages with links, formulas, captions long enough to need measuring,
+/// and a picture. Its slides are numbered in steps of ten.
 fn mixed(n_slides: usize) -> Files {
     let mut table = "page\ttitle\tsubtitle\tscene\n".to_string();
     let mut translation = "text\ttranslation\n".to_string();
@@ -95,7 +98,8 @@ fn mixed(n_slides: usize) -> Files {
     files
 }
 
-/// The number of instructions that a command takes for a deck whose searches are done.
+/// Counts the instructions that a command executes on a deck whose search results are already
+/// cached.
 fn instructions(files: &Files, arguments: &[&str]) -> u64 {
     let folder = TempDir::new().expect("a folder for a test can be made");
     for (name, bytes) in files {

@@ -1,6 +1,5 @@
-//! What people made with earlier versions keeps working: each folder in `tests/kept/` is a deck
-//! that every later version builds, and that then says and plays the same. `tests/kept/README.md`
-//! has the rules.
+//! Tests backward compatibility. Each folder in `tests/kept/` is a frozen deck that every later
+//! version must build, with the same text and the same runs. `tests/kept/README.md` has the rules.
 
 use crate::command::{command, said};
 use crate::deck::{built, inputs};
@@ -20,7 +19,7 @@ use synod::site::{self, Extras, Inputs, Site, content};
 use synod::verify::Searches;
 use tempfile::TempDir;
 
-/// The decks, by name.
+/// Returns the name and the folder of each frozen deck.
 fn decks() -> Vec<(String, PathBuf)> {
     let folder = Path::new(env!("SYNOD_ROOT")).join("tests/kept");
     let entries = fs::read_dir(folder)
@@ -42,13 +41,14 @@ fn decks() -> Vec<(String, PathBuf)> {
     decks
 }
 
-/// The inputs of a deck. Only stored results of searches are used.
+/// Loads the inputs of a frozen deck. Building it runs no searches and uses only cached results.
 fn read(folder: &Path) -> Inputs {
     let mut deck = inputs(b"", "");
     deck.content.files.clear();
     walk(&folder.join("content"), "", &mut deck.content.files);
     let checks = deck.content.files.remove(".checks").unwrap_or_default();
     deck.checks = String::from_utf8(checks).expect("it is text");
+    // A deck without templates uses those of `first`, which print every variable as text.
     let own = [folder, &folder.with_file_name("first")].map(|folder| folder.join("templates"));
     let own = own
         .iter()
@@ -64,8 +64,8 @@ fn read(folder: &Path) -> Inputs {
     deck
 }
 
-/// Compares a file with what was true when the deck was added. It is written if it is missing, and
-/// never changed.
+/// Compares `actual` with a file that was recorded when the deck was added. A missing file is
+/// created, but an existing one is never updated.
 fn assert_kept(file: &Path, now: &str) {
     if !file.exists() && now.is_empty() {
         return;
@@ -79,6 +79,7 @@ fn assert_kept(file: &Path, now: &str) {
         .lines()
         .zip(now.lines())
         .position(|(then, now)| then != now);
+    // If all common lines match, the first difference is where the shorter text ends.
     if let Some(nth) =
         differs.or((then != now).then(|| then.lines().count().min(now.lines().count())))
     {
@@ -98,8 +99,8 @@ fn assert_kept(file: &Path, now: &str) {
     }
 }
 
-/// The text of a page that was made with templates of the deck's own: what stands between `<pre>`
-/// and `</pre>`, without tags.
+/// Extracts the text between `<pre>` and `</pre>` from a page rendered with a frozen deck's
+/// templates. Strips tags, decodes entities and normalises whitespace.
 fn text(page: &str) -> String {
     let (_, text) = page.split_once("<pre>").expect("the templates have it");
     let (text, _) = text.rsplit_once("</pre>").expect("the templates have it");
@@ -135,7 +136,7 @@ fn pages(site: &Site) -> impl Iterator<Item = (&String, String)> {
     site.files.iter().map(|(name, page)| (name, page.text()))
 }
 
-/// The texts between these two.
+/// Returns every substring that lies between `start` and the next `end`.
 fn between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
     text.split(start)
         .skip(1)
@@ -143,8 +144,8 @@ fn between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
         .collect()
 }
 
-/// The lines that a later version must not change. It may tell a run in other words if its author
-/// has not written any, and spread a diagram over the sheets in another way.
+/// Keeps only the lines that later versions must not change. They may reword narration that the
+/// author did not write, and split a diagram across sheets differently.
 fn lasting(text: &str, scenes: &str) -> String {
     let plain = |text: &str| {
         text.chars()
@@ -167,8 +168,8 @@ fn lasting(text: &str, scenes: &str) -> String {
         .collect()
 }
 
-/// Everything that a deck says: all pages, the last one if there is another deck, and the page in
-/// front of both.
+/// Returns the stable text of a deck: all its pages, its last page when another deck follows, and
+/// the front page of a site that contains it.
 fn says(deck: &Inputs, site: &Site) -> String {
     let mut all: String = pages(site)
         .map(|(name, page)| format!("== {name}\n{}", text(&page)))
@@ -202,7 +203,8 @@ fn says(deck: &Inputs, site: &Site) -> String {
     )
 }
 
-/// What happens in the runs that links lead to, and what keys do.
+/// Runs the player in Node, and returns the events of the runs in `links.tsv` and the effects of
+/// the keys in `keys.tsv`.
 fn plays(folder: &Path, deck: &Inputs, site: &Site) -> String {
     let files = content::template_files(&deck.templates, &mut Diagnostics::new());
     let words = built_in::words("en", &files, &mut Diagnostics::new()).all();
@@ -251,7 +253,8 @@ fn kept_decks_say_and_play_what_they_did() {
         let mut found = Diagnostics::new();
         let site = site::build(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
         let site = site.unwrap_or_else(|| panic!("{name}: {}", report::render(&found)));
-        // This is all that may change. A text that pages have gained is in English.
+        // Only warnings and the number of uncached searches may change. Interface texts added since
+        // the deck was frozen fall back to English, so warnings about them are ignored.
         found.retain(|one| !one.message.starts_with("not translated"));
         let line = |Diagnostic { place, message, .. }: &Diagnostic| {
             format!(
@@ -274,8 +277,8 @@ fn kept_decks_say_and_play_what_they_did() {
     }
 }
 
-/// A deck's own styles and scripts are in its pages, and built-in styles use each colour of its
-/// theme.
+/// A deck's own styles and scripts end up in its pages, and the built-in styles use every custom
+/// property of its theme.
 #[test]
 fn kept_styles_scripts_and_themes_have_an_effect() {
     for (name, folder) in decks()

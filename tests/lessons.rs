@@ -21,12 +21,12 @@ use synod::verify::cache::ResultCache;
 use synod::verify::{Searches, verify};
 use tempfile::TempDir;
 
-/// The allowed numbers of slides in a lesson.
+/// The allowed number of slides in a lesson.
 const SLIDES: std::ops::RangeInclusive<usize> = 8..=15;
 /// The maximum number of words in a caption.
 const WORDS_MAX: usize = 60;
 
-/// The folder of each lesson, by its name.
+/// Returns the folder of each lesson, by name.
 pub fn lessons() -> BTreeMap<String, PathBuf> {
     let folder = Path::new(env!("SYNOD_ROOT")).join("lessons");
     let entries = fs::read_dir(folder).expect("the lessons are there");
@@ -121,7 +121,7 @@ fn lessons_are_as_long_as_a_lesson_and_captions_as_short_as_a_caption() {
     }
 }
 
-/// How many of 100 guesses somebody who always picks the last answer may get right.
+/// The highest score, in percent, that a reader may get by always picking the last answer.
 const LAST_MAX: usize = 40;
 
 #[test]
@@ -144,8 +144,8 @@ fn to_pick_the_last_answer_does_not_help() {
     );
 }
 
-/// The first lesson tells the rules of Paxos in a few words. Whoever builds what it says must not
-/// sell the seat twice, and whoever leaves out a part of it must.
+/// The first lesson summarises the rules of Paxos. With all of them the seat must never be sold
+/// twice, and without any one of them it must be possible.
 #[test]
 fn the_rules_that_one_seat_tells_sell_it_once() {
     let folder = &lessons()["one-seat"];
@@ -168,7 +168,7 @@ fn the_rules_that_one_seat_tells_sell_it_once() {
     }
 }
 
-/// Each scene that asks for a violated claim or a goal ends there.
+/// Each scene that searches for a violation or a goal ends at the event that reaches it.
 #[test]
 fn what_a_lesson_breaks_is_broken_before_ones_eyes() {
     for (name, folder) in lessons() {
@@ -181,7 +181,8 @@ fn what_a_lesson_breaks_is_broken_before_ones_eyes() {
         for play in plays {
             n_plays += 1;
             let end = play.story.verdict.as_ref();
-            // Readers break a claim themselves, unless nobody can.
+            // Without a `find`, or with a dare, a story may have a verdict only on purpose: because
+            // the scene omits lines, or because a beat waits for a claim to fail.
             let Some(find) = play.find.as_ref().filter(|find| !find.is_dare) else {
                 let words = end.map(|end| &end.words);
                 let mut until = play.story.beats.iter().flat_map(|beat| &beat.until);
@@ -227,7 +228,7 @@ fn every_labelled_line_of_a_lesson_is_needed() {
         for (file, bytes) in protocols {
             let program = read(std::str::from_utf8(bytes).expect("it is text"));
             for (nth, label) in (0..).zip(&program.labels) {
-                // Wrong lines that only some scenes have are not needed.
+                // Lines marked `off` are deliberate bugs that only some scenes enable.
                 if program.off.contains(&nth) {
                     continue;
                 }
@@ -270,7 +271,7 @@ fn a_lesson_is_copied_and_a_misspelt_one_suggested() {
             names(&there),
             "{name}: `touch src/main.rs` embeds new files"
         );
-        // A spreadsheet needs a mark at the beginning to read the table as UTF-8.
+        // The copy may start with a byte order mark, which spreadsheets need to recognise UTF-8.
         let table = there.get_mut("slides.tsv").expect("a lesson has slides");
         *table = table
             .strip_prefix("\u{feff}".as_bytes())
@@ -299,8 +300,8 @@ fn a_lesson_is_copied_and_a_misspelt_one_suggested() {
     assert_eq!(synod(folder.path(), &["new"]).status.code(), Some(2));
 }
 
-/// Builds the front page of a deck whose `deck.toml` has these lines. Returns the page and the
-/// messages.
+/// Builds a site of two decks, with these lines appended to the `deck.toml` of the second. Returns
+/// the front page and the diagnostics.
 fn front(lines: &str) -> (String, String) {
     let folder = deck();
     assert!(synod(folder.path(), &["new", "lock"]).status.success());

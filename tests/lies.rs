@@ -1,4 +1,4 @@
-//! Tests actions that tell each receiver something else.
+//! Tests Byzantine actions that send a different value to each receiver.
 
 use crate::foretold::{self, GENERALS};
 use crate::protocols::{LOSSES, explore, read};
@@ -27,7 +27,7 @@ fn three_generals_cannot_agree_if_one_is_a_traitor_but_four_can() {
     assert!(report.states < 100_000, "{} states", report.states);
 }
 
-/// One `any of` means the same as one action for each combination.
+/// `any of` in a broadcast is equivalent to one action for each combination of values.
 #[test]
 fn a_search_tries_every_lie() {
     let rest = "\n    on hi(n) from a\n        heard = 10 * heard + n\n";

@@ -1,9 +1,10 @@
-//! The exact messages for each mistake in a protocol: `tests/golden/protocols`.
+//! Compares the diagnostics for errors in protocols with the golden files in
+//! `tests/golden/protocols`.
 
 use crate::deck::{HEADER, build, inputs};
 use expect_test::expect_file;
 
-/// A correct protocol, into which each mistake is inserted.
+/// A valid protocol into which each error is inserted.
 const RIGHT: &str = r#"limit tries = 3
 role client
     sent = no or yes
@@ -30,7 +31,8 @@ goal served
 search every order of 2 clients, 1 server
 "#;
 
-/// The name of a mistake, a text in [`RIGHT`], and its replacement.
+/// The name of a golden file, a text in [`RIGHT`], and the replacement that introduces the error.
+/// An empty text stands for an empty protocol.
 const MISTAKES: &[(&str, &str, &str)] = &[
     (
         "record-empty",
@@ -720,8 +722,8 @@ const DEEP: &str = "        if v = 1
                                     last = v
 ";
 
-/// The name of a mistake that only shows when a protocol runs, the declaration of a register, and
-/// the statement that uses it.
+/// Errors that only occur at run time: the name of a golden file, the declaration of a register,
+/// and the statement that uses it.
 const FAULTS: &[(&str, &str, &str)] = &[
     ("fault-none-for-number", "x = none", "x = x + 1"),
     (
@@ -759,7 +761,7 @@ const FAULTS: &[(&str, &str, &str)] = &[
     ),
 ];
 
-/// The name of a mistake, and a complete protocol that contains it.
+/// The name of a golden file, and a complete protocol that contains the error.
 const WHOLE: &[(&str, &str)] = &[
     (
         "nobody-crashes",
@@ -783,8 +785,8 @@ const WHOLE: &[(&str, &str)] = &[
     ),
 ];
 
-/// The name of a habit from other languages that affects a whole protocol, and the replacements to
-/// make everywhere.
+/// Syntax from other languages that is used throughout a protocol: the name of a golden file, and
+/// the replacements to make everywhere.
 const HABITS: &[(&str, &[(&str, &str)])] = &[
     ("habit-everywhere-tabs", &[("    ", "\t")]),
     (

@@ -1,5 +1,5 @@
-//! Paxos with one mistake at a time. The searches in its protocol must find each of them, like in
-//! an author's build.
+//! Mutation tests: injects one bug at a time into Paxos, and checks that the protocol's own
+//! searches find it, as they would in an author's build.
 
 use crate::protocols::read;
 use crate::suite::sized;
@@ -13,7 +13,7 @@ use synod::protocol::program::Program;
 use synod::verify::cache::ResultCache;
 use synod::verify::{Searches, verify};
 
-/// The name of a mutant, and its replacements in the text.
+/// The name of a mutant, and the text replacements that create it.
 type Mutant = (&'static str, &'static [(&'static str, &'static str)]);
 
 const MUTANTS: &[Mutant] = &[
@@ -203,7 +203,7 @@ const MUTANTS: &[Mutant] = &[
     ),
 ];
 
-/// The mistakes that `synod build` would report for the protocol alone.
+/// Runs the protocol's own searches, and returns what `synod build` would report.
 fn mistakes(program: Program) -> Diagnostics {
     let protocols = BTreeMap::from([("paxos".to_string(), Some(Arc::new(program)))]);
     let mut found = Diagnostics::new();
@@ -218,7 +218,7 @@ fn mistakes(program: Program) -> Diagnostics {
     found
 }
 
-/// Checks that a mutant is found. Prints the result and the time it took, visible with
+/// Checks that a mutant causes exactly one error. Prints the error and the time taken, visible with
 /// `--nocapture`.
 fn is_found(name: &str, program: Program) {
     let begun = Instant::now();
@@ -255,7 +255,7 @@ fn every_labelled_line_is_needed() {
     }
 }
 
-/// A line without its label, and without the name that the picture shows.
+/// Returns a line without its `@label` and its quoted display name.
 fn unlabelled(line: &str) -> &str {
     line.split(['"', '@']).next().unwrap_or_default().trim()
 }

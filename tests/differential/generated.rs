@@ -1,5 +1,4 @@
-//! Turns a number into a protocol, a cast and possible faults. The same number always gives the
-//! same result.
+//! Generates a random protocol, cast and set of faults from a case number, deterministically.
 //!
 //! The protocols are meaningless and small, and favour the features that reductions deal with:
 //! fences (`when p0 > r0`), answers that only count for one serial, registers that are written
@@ -23,7 +22,7 @@ pub struct Generated {
     pub losses: bool,
     /// The actors that are down at the start.
     pub dead: Vec<u8>,
-    /// The choices of steps taken before the start.
+    /// Random numbers that select the steps taken before the search starts.
     pub before: Vec<u32>,
     /// Whether messages in flight at the start have arrived already and wait for their receivers to
     /// act.
@@ -74,7 +73,7 @@ enum Kind {
     Set,
     Numbers,
     Actors,
-    /// A number for each actor of its own role.
+    /// A table with a number for each actor of the register's role.
     Table,
 }
 
@@ -87,6 +86,7 @@ struct Role {
     registers: Vec<(String, Kind)>,
     firsts: String,
     rules: String,
+    /// The number of flag registers (`f0`, `f1`, …), each of which lets a rule run only once.
     flags: usize,
     by_hand: bool,
     outside: bool,
@@ -99,7 +99,7 @@ struct Carried {
     queued: bool,
 }
 
-/// The message that a rule is for, and the role of the rule.
+/// The context of a rule: its role, and the message that it handles, if any.
 #[derive(Clone, Copy)]
 struct Seen<'m> {
     role: usize,
@@ -115,21 +115,22 @@ struct Maker {
     nevers: Vec<String>,
     /// Claims that registers never hold values that are later reset.
     tidied: Vec<String>,
-    /// The messages, with what they carry.
+    /// The name and the payload of each message.
     sent: Vec<(String, Vec<Kind>)>,
-    /// Whether a claim asks what is under way.
+    /// Whether a claim refers to messages in flight.
     counts: bool,
     crashes: bool,
-    /// Whether it may use features that few protocols need. Most cases do not, so that a new one
-    /// leaves them as they are.
+    /// Whether the case may use rarely needed features. Most cases may not, so that adding such a
+    /// feature does not change them.
     has_rare: bool,
 }
 
-/// The case with this number.
+/// Generates the case with this number.
 pub fn generated(nth: u32) -> Generated {
     let mut chance = Stream::new([nth, 0, 0, 9]);
     let n_roles = [1, 2, 2, 3][chance.below(4) as usize];
     let mut cast: Vec<u8> = (0..n_roles).map(|_| 1).collect();
+    // At most four actors in total, so that the naive explorer can finish.
     for _ in 0..[1, 2, 2, 3][chance.below(4) as usize].min(4 - n_roles) {
         cast[chance.below(n_roles as u32) as usize] += 1;
     }
@@ -152,18 +153,20 @@ pub fn generated(nth: u32) -> Generated {
 }
 
 impl Generated {
-    /// The protocol.
+    /// Returns the source of the protocol.
     pub fn text(&self) -> String {
         format!("{}{}", self.rules, self.claims.concat())
     }
 }
 
 impl Maker {
+    /// Returns `true` with a probability of `percent`.
     fn often(&mut self, percent: u32) -> bool {
         self.chance.below(100) < percent
     }
 
-    /// The same in a case with rare features; in all others, `false`.
+    /// Like `random_bool`, but always `false`, without drawing a number, unless rare features are
+    /// allowed.
     fn is_rare(&mut self, percent: u32) -> bool {
         self.has_rare && self.often(percent)
     }
@@ -172,6 +175,7 @@ impl Maker {
         all[self.chance.below(u32::try_from(all.len()).expect("few")) as usize].clone()
     }
 
+    /// Completes the case with random faults, a start state, and lines to omit.
     fn asked(mut self, rules: String, claims: Vec<String>) -> Generated {
         let n_actors = u32::from(self.cast.iter().sum::<u8>());
         let keeps_order = self.often(25);
@@ -268,8 +272,8 @@ impl Maker {
         (text, claims)
     }
 
-    /// A word that is never assigned would be a mistake. If no rule assigns `busy`, this adds an
-    /// action that does.
+    /// A word that is never assigned is a compile error, so this adds an action that assigns `busy`
+    /// if no rule does.
     fn words(&mut self) {
         let becomes = |line: &str| {
             let first = line.trim().split(" if ").next().unwrap_or_default();
@@ -353,6 +357,7 @@ impl Maker {
         role
     }
 
+    /// Returns a new ` @label` with a probability of `percent`, and otherwise an empty string.
     fn label(&mut self, percent: u32) -> String {
         if !self.often(percent) {
             return String::new();
@@ -423,7 +428,7 @@ impl Maker {
         self.roles[role].rules.push_str(&rule);
     }
 
-    /// Adds actions: one to start with, and perhaps another.
+    /// Adds one or two actions. The first sends the first message, which gets the protocol going.
     fn actions(&mut self, messages: &[Carried]) {
         let n_roles = self.roles.len();
         for nth in 0..1 + self.chance.below(2) as usize {
@@ -472,8 +477,9 @@ impl Maker {
         }
     }
 
-    /// Adds an action with a parameter to some protocols, and to some a rule about crashes. This has
-    /// random numbers of its own, so that the rest of a protocol does not depend on it.
+    /// Sometimes adds rules that involve other actors: an action with a parameter, a crash handler,
+    /// a lie, or a read of their registers. It uses a separate random stream, so that the rest of
+    /// the protocol does not depend on it.
     fn about_others(&mut self, messages: &[Carried]) {
         let chance = std::mem::replace(&mut self.chance, Stream::new([self.nth, 0, 0, 10]));
         let role = self
@@ -519,7 +525,7 @@ impl Maker {
         self.chance = chance;
     }
 
-    /// Adds an action that looks at the registers of others.
+    /// Adds an action that reads the registers of other actors.
     fn peeks(&mut self, role: usize) {
         let registers = self.roles[role].registers.clone();
         let Some((register, _)) = registers.iter().find(|(_, kind)| *kind == Number) else {
@@ -552,7 +558,7 @@ impl Maker {
         *flags += 1;
     }
 
-    /// Adds an action that tells each receiver another number.
+    /// Adds an action that may send a different number to each receiver.
     fn lies(&mut self, role: usize, message: &Carried) {
         let guard = self.condition(Seen {
             role,
@@ -582,7 +588,8 @@ impl Maker {
         *flags += 1;
     }
 
-    /// Adds a rule that runs once and says of `q` what others say of `own`.
+    /// Adds a rule with the parameter `q` that runs once. It generates an ordinary rule, and
+    /// substitutes `q` for the expression `replaced`.
     fn about(&mut self, role: usize, head: &str, own: &str, messages: &[Carried]) {
         let seen = Seen {
             role,
@@ -604,7 +611,8 @@ impl Maker {
         rules.push_str(&format!("\n    {head}\n{guards}{body}"));
     }
 
-    /// Adds the rules for a message, which mostly send messages with higher numbers.
+    /// Adds the handlers for a message. They mostly send messages with higher indices, so that most
+    /// runs end.
     fn rules_for(&mut self, nth: usize, messages: &[Carried]) {
         let message = &messages[nth];
         let seen = Seen {
@@ -702,7 +710,7 @@ impl Maker {
         }
     }
 
-    /// The lines of a rule, some of them inside an `if`, and perhaps a sentence.
+    /// Formats the statements of a rule, wraps some of them in an `if`, and perhaps adds a `say`.
     fn body(&mut self, lines: Vec<String>, role: usize) -> String {
         let mut text = String::new();
         for line in lines {
@@ -737,6 +745,8 @@ impl Maker {
         text
     }
 
+    /// Returns the text of a `say`. Some texts can cause a runtime error, which reductions must not
+    /// hide.
     fn said(&mut self, role: usize) -> String {
         let registers = self.roles[role].registers.clone();
         let (register, kind) = self.one(&registers);
@@ -867,7 +877,7 @@ impl Maker {
         self.roles[at].name
     }
 
-    /// The registers and message values of these types.
+    /// Returns the names of the registers and message parameters that have one of these types.
     fn at_hand(&self, seen: Seen<'_>, kinds: &[Kind]) -> Vec<String> {
         let registers = self.roles[seen.role].registers.iter();
         let registers = registers
@@ -913,6 +923,7 @@ impl Maker {
                 true => format!("last({})", self.one(&lists)),
                 false => format!("{}[{}]", self.one(&lists), self.chance.below(3)),
             },
+            // This overflows for any factor beyond ±1, which causes a runtime error.
             13 if !known.is_empty() && self.often(20) => {
                 format!("{} * 2000000000", self.one(&known))
             }
@@ -942,7 +953,7 @@ impl Maker {
         }
     }
 
-    /// An actor given by its number, occasionally one that does not exist.
+    /// Returns an expression for an actor by its number, occasionally one that does not exist.
     fn numbered(&mut self, role: usize) -> String {
         let most = u32::from(self.cast[role]) + u32::from(self.often(8));
         format!("{}({})", self.roles[role].name, 1 + self.chance.below(most))
@@ -959,7 +970,7 @@ impl Maker {
         }
     }
 
-    /// A condition for a rule.
+    /// Returns a condition for a guard or an `if`.
     fn condition(&mut self, seen: Seen<'_>) -> String {
         if self.often(12) {
             let joint = self.one(&["and", "or"]);
@@ -1008,7 +1019,7 @@ impl Maker {
         }
     }
 
-    /// The claims: invariants, goals and outcomes.
+    /// Generates the invariants, goals, step invariants and the outcome.
     fn claims(&mut self) -> Vec<String> {
         let nevers = std::mem::take(&mut self.nevers);
         let mut claims = Vec::new();
@@ -1049,7 +1060,7 @@ impl Maker {
         all
     }
 
-    /// A step invariant about a value of some actors.
+    /// Returns a step invariant (`never …`) about a value of some actors.
     fn followed(&mut self) -> String {
         let at = self
             .chance
@@ -1131,7 +1142,7 @@ impl Maker {
         }
     }
 
-    /// A claim about messages under way.
+    /// Returns a claim's condition on the messages in flight.
     fn of_messages(&mut self) -> String {
         let all = self.sent.clone();
         let (name, carries) = self.one(&all);
@@ -1179,7 +1190,7 @@ impl Maker {
         }
     }
 
-    /// A condition on one actor, for a claim.
+    /// Returns a claim's condition on one actor.
     fn of_one(&mut self, role: usize, a: &str) -> String {
         let registers = self.roles[role].registers.clone();
         let (register, kind) = self.one(&registers);
@@ -1234,7 +1245,7 @@ impl Maker {
         }
     }
 
-    /// A condition on two actors, for a claim.
+    /// Returns a claim's condition on the actors `a` and `b`.
     fn of_two(&mut self, role: usize) -> String {
         let registers = self.roles[role].registers.clone();
         let (register, kind) = self.one(&registers);

@@ -1,4 +1,4 @@
-//! Turns a question into everything that can happen, one step at a time.
+//! A naive explorer that enumerates every reachable world, as an oracle for the checker.
 //!
 //! It uses no reductions. Actors have identities, messages wait in inboxes in the order of their
 //! arrival and get lost one by one, and a crash and a restart are two steps. If channels keep
@@ -19,7 +19,7 @@ use synod::simulation::moves::{self, Move};
 use synod::simulation::settle::{ACTS_MAX, Drive};
 use synod::simulation::world::{Envelope, Happened, Step, World};
 
-/// The result of exploring a question.
+/// The result of an exploration.
 #[derive(Debug, Default)]
 pub struct Explored {
     /// The number of different worlds that were seen.
@@ -30,30 +30,32 @@ pub struct Explored {
     pub wrong: Option<(usize, BTreeSet<String>)>,
     /// The goals that hold in some world.
     pub goals: BTreeSet<ClaimId>,
-    /// How runs end.
+    /// The outcomes of the runs that end.
     pub outcomes: BTreeSet<String>,
-    /// Some of the worlds, and the last.
+    /// A sample of the worlds.
     pub some: Vec<World>,
 }
 
-/// One of this many worlds is kept in `some`.
+/// One in this many worlds goes into the sample.
 const SOME: usize = 5;
 
-/// The key by which worlds are distinguished.
+/// The identity of a world: each actor's liveness, registers and inbox, and the messages in flight.
 type Key = (
     Vec<(bool, Registers, Vec<(ActorId, Message)>)>,
     Vec<(ActorId, ActorId, Message)>,
 );
 
-/// The worlds that an actor passes through at one moment, and whether any step changes something.
+/// A step together with the automatic steps that follow it at the same moment.
 pub struct Passed {
+    /// The world after each step.
     worlds: Vec<World>,
+    /// Whether any step changes a register or sends a message.
     does_something: bool,
-    /// Whether somebody clicked.
+    /// Whether any step runs an action `by hand`.
     is_click: bool,
 }
 
-/// The name of a kind of violation.
+/// Returns a label by which violations can be compared. All runtime errors get the same one.
 pub fn kind(wrong: &Violation) -> String {
     match wrong {
         Violation::Claim(claim) => format!("claim {}", claim.0),
@@ -61,7 +63,7 @@ pub fn kind(wrong: &Violation) -> String {
     }
 }
 
-/// Visits every world, as long as there are no more than `most`.
+/// Visits every world breadth first. Gives up after `worlds_max` worlds.
 pub fn explore(question: &Question<'_>, most: usize) -> Explored {
     let mut found = Explored::default();
     let mut seen = BTreeSet::new();
@@ -73,7 +75,8 @@ pub fn explore(question: &Question<'_>, most: usize) -> Explored {
     level.retain(|start| seen.insert((key(question, start), 0)));
     let judge = |start| judged(question, start, &mut found.goals);
     let mut wrong: BTreeSet<String> = level.iter().flat_map(judge).collect();
-    // Each world with the number of clicks on the way to it, if that is limited.
+    // Pair each world with the number of clicks that led to it, which stays 0 if clicks are
+    // unbounded.
     let mut level: Vec<(World, u16)> = level.into_iter().map(|start| (start, 0)).collect();
     let mut depth = 0;
     while !level.is_empty() && wrong.is_empty() {
@@ -121,8 +124,8 @@ pub fn explore(question: &Question<'_>, most: usize) -> Explored {
     found
 }
 
-/// Whether a step stays within the bounds of the question: there are not too many clicks, and no
-/// channel holds too many messages, unless it did before.
+/// Whether a transition respects the search bounds: there are not too many clicks, and no channel
+/// grows beyond its limit.
 fn is_within(question: &Question<'_>, (world, clicks): (&World, u16), way: &Passed) -> bool {
     let may_click = question.within.clicks.is_none_or(|most| clicks < most);
     let Some(most) = question.within.per_channel else {
@@ -132,7 +135,7 @@ fn is_within(question: &Question<'_>, (world, clicks): (&World, u16), way: &Pass
         let mut held: BTreeMap<_, usize> = BTreeMap::new();
         let waits = world.actors.iter().flat_map(|actor| &actor.inbox);
         let waits = waits.filter(|_| !question.rules.program.keeps_order());
-        // Where messages may arrive again, identical ones count once.
+        // If messages can be duplicated, identical ones count once.
         let mut seen = Vec::new();
         for it in world.flying.iter().chain(waits) {
             let is_again = question.faults.duplicates && seen.iter().any(|other| same(other, it));
@@ -148,7 +151,7 @@ fn is_within(question: &Question<'_>, (world, clicks): (&World, u16), way: &Pass
     (may_click || !way.is_click) && !after.iter().any(is_full)
 }
 
-/// The worlds in which runs begin: one for each combination of first values that can be chosen.
+/// Returns one initial world for each combination of initial values.
 fn beginnings(question: &Question<'_>) -> Result<Vec<World>, RuntimeError> {
     let (rules, start) = (question.rules, &question.start);
     let mut all = vec![start.clone()];
@@ -180,7 +183,7 @@ fn beginnings(question: &Question<'_>) -> Result<Vec<World>, RuntimeError> {
         .collect())
 }
 
-/// All possible next steps, each followed until the actor comes to rest.
+/// Returns all possible next steps, each followed until the actor comes to rest.
 pub fn ways(question: &Question<'_>, world: &World) -> Vec<Result<Passed, RuntimeError>> {
     let mut all = Vec::new();
     for (nth, envelope) in world.flying.iter().enumerate() {
@@ -230,7 +233,7 @@ pub fn ways(question: &Question<'_>, world: &World) -> Vec<Result<Passed, Runtim
     all
 }
 
-/// The possible actions and faults of an actor.
+/// Returns the actions and faults that are possible for an actor.
 fn of_actor(
     question: &Question<'_>,
     world: &World,
@@ -280,6 +283,7 @@ fn can_handle(
     Ok(false)
 }
 
+/// Whether a rule is an action that needs neither a click nor a timer.
 fn at_once(question: &Question<'_>, actor: ActorId, rule: usize) -> bool {
     let role = &question.rules.program.roles[question.rules.cluster.role(actor)];
     matches!(
@@ -309,7 +313,7 @@ pub fn take(
         passed.step(question, &mut now, *step)?;
     }
     go_on(question, &mut passed, &mut now, actor)?;
-    // Where readers deliver messages, all others arrive at once, in the order of sending.
+    // When readers deliver some kinds of messages, all others arrive at once, in sending order.
     let is_at_once = |flying: &&Envelope| question.drive.is_at_once(flying.message.name);
     let mut arrived = 0;
     while let Some(next) = now.flying.iter().find(is_at_once) {
@@ -374,13 +378,13 @@ impl Passed {
         Ok(())
     }
 
-    /// The last world.
+    /// Returns the final world, or `None` if there was no step.
     pub fn last(self) -> Option<World> {
         self.worlds.into_iter().last()
     }
 }
 
-/// The next thing that an actor does immediately, in a scene in which actors act by themselves.
+/// Returns the step that an actor takes immediately, if actors act by themselves.
 fn next_at_once(
     question: &Question<'_>,
     world: &World,
@@ -422,7 +426,8 @@ fn same(a: &Envelope, b: &Envelope) -> bool {
     (a.from, a.to, &a.message) == (b.from, b.to, &b.message)
 }
 
-/// Whether no actor has to act any more, and no messages are in flight or waiting.
+/// Whether a run can end here: no action has an effect, and no message is in flight or can be
+/// handled.
 fn is_at_rest(
     question: &Question<'_>,
     (world, clicks): (&World, u16),
@@ -447,7 +452,7 @@ fn is_at_rest(
     })
 }
 
-/// The violations in a world. Adds the goals that hold there to `goals`.
+/// Returns the labels of the violations in a world, and adds the goals that hold there to `goals`.
 pub fn judged(
     question: &Question<'_>,
     world: &World,
@@ -474,7 +479,8 @@ pub fn judged(
     wrong
 }
 
-/// The violations in steps and in the worlds before the last one.
+/// Returns the labels of the violations within a transition: those of step invariants, and those in
+/// intermediate worlds.
 pub fn in_passing(question: &Question<'_>, from: &World, passed: &Passed) -> BTreeSet<String> {
     let mut wrong = BTreeSet::new();
     let mut before = from;
@@ -522,6 +528,7 @@ fn key(question: &Question<'_>, world: &World) -> Key {
         .iter()
         .map(|it| (it.from, it.to, it.message.clone()));
     let mut flying: Vec<_> = flying.collect();
+    // The sort is stable, so ordered channels keep their order.
     match question.rules.program.keeps_order() {
         true => flying.sort_by_key(|(from, to, _)| (*from, *to)),
         false => flying.sort(),
@@ -529,10 +536,11 @@ fn key(question: &Question<'_>, world: &World) -> Key {
     (actors.collect(), flying)
 }
 
-/// Whether the first `possible` claim is violated somewhere: in a world where its condition holds,
-/// but from which no run without faults leads to its goal once no more messages are in flight. If
-/// channels lose nothing, those in flight still arrive.
-/// `None` if there are more worlds than `most`, or if there is another violation.
+/// Whether the first `possible` claim is violated: its condition holds in some world, but no run
+/// without faults leads from there to its goal once the messages in flight are lost. If channels
+/// lose nothing, those messages still arrive.
+///
+/// Returns `None` if there are more than `worlds_max` worlds, or if a runtime error occurs.
 pub fn is_stuck_somewhere(question: &Question<'_>, most: usize) -> Option<bool> {
     let (_, possible) = question
         .rules
@@ -608,16 +616,17 @@ fn reached(
     Some((false, all))
 }
 
-/// What must not be put off for ever, in words.
+/// Identifies a step that a fair run must not postpone forever.
 type Duty = String;
 
-/// A step to another world: its number, whether it is something other than a fault, and its duty.
+/// An edge of the graph: the index of its target, whether it is not a fault, and the obligation
+/// that it fulfils.
 type Way = (usize, bool, Option<Duty>);
 
-/// All worlds, and the steps from each of them.
+/// The graph of all reachable worlds.
 #[derive(Default)]
 pub struct Future {
-    /// The number of worlds in which runs begin. They come first.
+    /// The number of initial worlds. They come first.
     pub beginnings: usize,
     worlds: Vec<World>,
     numbers: BTreeMap<Key, usize>,
@@ -625,7 +634,8 @@ pub struct Future {
 }
 
 impl Future {
-    /// Visits every world. `None` if there are more than `most`, or if a rule causes an error.
+    /// Visits every world. Returns `None` if there are more than `worlds_max`, or if a rule causes
+    /// an error.
     pub fn of(question: &Question<'_>, most: usize) -> Option<Future> {
         let mut future = Future::default();
         for world in beginnings(question).ok()? {
@@ -655,9 +665,9 @@ impl Future {
         Some(future)
     }
 
-    /// Whether there is a fair run that stays for ever in worlds where the goal is missing, after
-    /// one in which it is asked for. This computes the greatest set of such worlds in which each
-    /// duty can still be done, or is not possible somewhere (Emerson and Lei, 1986).
+    /// Whether a fair run can stay forever in worlds where the goal is missing, after a world that
+    /// triggers the claim. This computes the greatest set of such worlds in which each obligation
+    /// can still be fulfilled, or is disabled somewhere (Emerson and Lei, 1986).
     pub fn may_miss(&self, is_missing: &[bool], is_asked: &[bool]) -> bool {
         let mut stays = is_missing.to_vec();
         let duties: BTreeSet<&Duty> = self
@@ -691,7 +701,8 @@ impl Future {
             .any(|(leads, is_asked)| *leads && *is_asked)
     }
 
-    /// The worlds among these from which one of `ends` can be reached through the others.
+    /// Returns for each world whether one of `targets` can be reached from it through `allowed`
+    /// worlds.
     fn leads_to(&self, ends: Vec<usize>, among: &[bool], with_faults: bool) -> Vec<bool> {
         let mut leads = vec![false; among.len()];
         ends.into_iter().for_each(|end| leads[end] = true);
@@ -709,13 +720,13 @@ impl Future {
         }
     }
 
-    /// For each world, whether a condition holds. `None` if evaluating it causes an error.
+    /// Evaluates a condition in each world. Returns `None` if that causes an error.
     pub fn holds(&self, question: &Question<'_>, condition: &Condition) -> Option<Vec<bool>> {
         let holds = |world| claims::holds_in(question.rules, condition, world).ok();
         self.worlds.iter().map(holds).collect()
     }
 
-    /// Whether these moves, of which the first `from` happen once, end in a fair loop.
+    /// Whether the moves from `loop_start` on form a fair loop.
     pub fn is_loop(&self, question: &Question<'_>, moves: &[Move], from: usize) -> bool {
         let number = |world: &World| self.numbers.get(&key(question, world)).copied();
         let mut world = question.start.clone();
@@ -754,10 +765,10 @@ impl Future {
     }
 }
 
-/// A step that can happen next, its actor, whether it is a fault, and its duty.
+/// A step that can happen next, its actor, whether it is a fault, and its obligation.
 type Labelled = (Step, ActorId, bool, Option<Duty>);
 
-/// The steps that can happen next. `None` if a rule causes an error.
+/// Returns the steps that can happen next, or `None` if a rule causes an error.
 fn steps(question: &Question<'_>, world: &World) -> Option<Vec<Labelled>> {
     let mut all = Vec::new();
     let mut channels = Vec::new();
@@ -773,7 +784,7 @@ fn steps(question: &Question<'_>, world: &World) -> Option<Vec<Labelled>> {
         let is_first = !channels.contains(&channel);
         channels.push(channel);
         let losses = question.faults.losses;
-        // A message that may get lost may as well never arrive, unless a claim asks about it.
+        // Fairness does not force a message that may be lost to arrive, unless a claim observes it.
         let is_asked = question.rules.program.asked_of_messages() >> message.name.0 & 1 == 1;
         let duty = (!losses || is_asked).then(|| format!("{from:?} {to:?} {message:?}"));
         if is_first || !question.rules.program.keeps_order() {
