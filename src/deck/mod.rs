@@ -1,5 +1,5 @@
-//! Turns the table of slides and `deck.toml` into the texts of a deck: its slides in order, and
-//! what stands on all of them.
+//! Turns the table of slides and `deck.toml` into the texts of a deck: its slides in order, and the
+//! footer and logo that they share.
 //!
 //! This module knows nothing of scenes but their names. Invalid rows become diagnostics, never
 //! panics.
@@ -64,14 +64,15 @@ pub struct Deck {
     pub slides: Vec<Slide>,
     /// The scenes that only hidden slides show.
     pub hidden_scenes: BTreeSet<String>,
-    /// A line that stands on every slide; may be empty.
+    /// The line at the bottom of every slide; may be empty.
     pub footer: Caption,
-    /// The style of the logo on every slide; may be empty.
+    /// The CSS rule for the logo on every slide; may be empty.
     pub logo: String,
 }
 
-/// Reads the slides of a deck with these settings. They can show any of `scenes`, and their pages
-/// have only numbers if `has_numbers`. `None` if there are no slides or no settings.
+/// Parses the slides of a deck with these settings. They can show any of `scenes`. With
+/// `has_numbered_pages`, no page is named after its scene. Returns `None` if there are no slides or
+/// no settings.
 pub fn read(
     settings: Option<Settings>,
     slides: &Arc<Source>,
@@ -117,7 +118,7 @@ fn footer_of(
     caption::line(&cell, captions, diagnostics)
 }
 
-/// The style of the logo. `None` if there is no such image, which is reported.
+/// Returns the CSS rule that shows the logo. Reports an image that cannot be used.
 fn logo_of(
     name: &Placed<String>,
     captions: &Captions<'_>,

@@ -12,13 +12,13 @@ use std::sync::Arc;
 /// The maximum state number of a slide.
 pub const STATE_MAX: u32 = 9_999_999;
 
-/// The columns for the number of a slide. Those in `state` also sort the slides.
+/// The two columns that can hold the number of a slide. Only `state` also sorts the slides.
 const NUMBERS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page];
 
 /// The slides of a table.
 #[derive(Debug, Default)]
 pub struct Slides {
-    /// Those that are shown, in order.
+    /// The slides that are not hidden, in order.
     pub shown: Vec<Slide>,
     /// The scenes that only hidden slides show.
     pub hidden_scenes: BTreeSet<String>,
@@ -34,8 +34,7 @@ pub struct Slide {
     pub number: u32,
     /// The file name of its page.
     pub page: String,
-    /// Another name under which links may look for the page, because earlier versions called it by
-    /// its state.
+    /// The name that earlier versions gave its page, after its state. Old links may still use it.
     pub former_page: Option<String>,
     /// The name of the scene that it shows, if there is one.
     pub scene: Option<String>,
@@ -43,7 +42,7 @@ pub struct Slide {
     pub title: Caption,
     /// The headline; may be empty.
     pub headline: Caption,
-    /// What the slide asks until its story has ended; may be empty.
+    /// The question that replaces the headline until the story has ended; may be empty.
     pub question: Caption,
     /// The text below the picture; may be empty.
     pub caption: Caption,
@@ -53,11 +52,11 @@ pub struct Slide {
     pub more: Caption,
     /// The opacity of the caption panel, from 0 to 1.
     pub opacity: f64,
-    /// What the reader may do.
+    /// The navigation that it allows.
     pub ways: Ways,
     /// The speaker notes, with their text as it is written. They are never part of a slide's page.
     pub notes: Caption,
-    /// The place of its state or title, for messages about the whole slide.
+    /// The span of its state or title, for messages about the whole slide.
     pub place: Place,
 }
 
@@ -93,7 +92,7 @@ impl Slide {
         columns.filter_map(|column| Some((*column, self.text(*column)?)))
     }
 
-    /// The headline of the slide, or else its title. May be empty.
+    /// Returns the headline of the slide, or else its title. May be empty.
     pub fn heading(&self) -> &Caption {
         if self.headline.text.is_empty() {
             &self.title
@@ -102,13 +101,13 @@ impl Slide {
         }
     }
 
-    /// The same without markup.
+    /// Returns the heading as plain text.
     pub fn name(&self) -> &str {
         &self.heading().text
     }
 }
 
-/// What a slide allows its reader to do, whether by button, key or swipe.
+/// The navigation that a slide allows its reader, whether by button, key or swipe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ways {
     /// Whether the reader may go back.
@@ -119,9 +118,8 @@ pub struct Ways {
     pub reset: bool,
 }
 
-/// Reads all slides. They can show any of `scenes`, and their captions may also link to each other.
-/// If a deck `has_numbers` only, no page is called by its scene or title. Adds mistakes to
-/// `diagnostics`.
+/// Parses all slides. They can show any of `scenes`, and their captions may link to each other.
+/// With `has_numbered_pages`, no page is named after its scene. Errors go to `diagnostics`.
 pub fn read(
     source: &Arc<Source>,
     scenes: &SceneNames<'_>,
@@ -134,7 +132,7 @@ pub fn read(
     warn_of_hidden_columns(&table, diagnostics);
     let rows = in_order(&table, diagnostics);
 
-    // A scene may show a slide whose row could not be read.
+    // After an error, a scene may list a slide whose row exists but could not be parsed.
     if !any_mistake(&diagnostics[known..]) {
         let states = rows.iter().map(|row| row.state).collect();
         pictures::no_such_slides(scenes, &states, source, diagnostics);
@@ -166,7 +164,8 @@ pub fn read(
     let mut slides = Vec::with_capacity(order.rows.len());
     let mut has_failed = any_mistake(diagnostics);
     for nth in 0..order.rows.len() {
-        // A deck with nothing but warnings is published, so it needs all of its slides.
+        // Stop early only after errors: a deck with nothing but warnings is published, so it needs
+        // all of its slides.
         if has_failed && is_enough(diagnostics) {
             break;
         }
@@ -175,7 +174,8 @@ pub fn read(
         has_failed |= any_mistake(&diagnostics[known..]);
     }
 
-    // Hidden slides need no translation now, but nobody should be told to remove the one they have.
+    // Mark the texts of hidden slides as used, so that their translations are not reported as
+    // obsolete.
     if let Some(translation) = captions.translation {
         for NumberedRow { row, .. } in &order.hidden {
             let columns = SlideColumn::text_columns().into_iter();
@@ -185,7 +185,7 @@ pub fn read(
         }
     }
 
-    // Nobody misses a picture that only a hidden slide shows.
+    // A scene that only a hidden slide shows must not be reported as unused.
     let hidden = order
         .hidden
         .iter()
@@ -196,19 +196,19 @@ pub fn read(
     }
 }
 
-/// A row with its place among the slides.
+/// A row of the table with its slide number.
 struct NumberedRow<'t> {
     row: &'t Row,
-    /// Its position in the table, from 0.
+    /// Its index in the table.
     nth: usize,
     state: u32,
-    /// Whether the state is written in the table.
+    /// Whether the state is written in the table, as opposed to assigned.
     is_written: bool,
-    /// The name of its page, unless it is called by its state.
+    /// The name of its page, unless that is named after its state.
     name: Option<String>,
 }
 
-/// The rows with their numbers, in the order of the slides: by `state` if every row has one,
+/// Numbers the rows, and returns them in the order of the slides: by `state` if every row has one,
 /// otherwise as written. A row without a number gets one that no other row has.
 fn in_order<'t>(table: &'t Table, diagnostics: &mut Diagnostics) -> Vec<NumberedRow<'t>> {
     let [is_sorted, has_pages] = NUMBERS.map(|column| table.heading(column.name()).is_some());
@@ -252,8 +252,8 @@ fn in_order<'t>(table: &'t Table, diagnostics: &mut Diagnostics) -> Vec<Numbered
     rows
 }
 
-/// The number that a row has in this column, unless a row before it has the same. `places` holds
-/// those of the rows before.
+/// Parses the slide number of a row. Returns `None` if it is missing, invalid, or already in
+/// `spans`, which has the numbers of earlier rows.
 fn own_number(
     table: &Table,
     row: &Row,
@@ -261,7 +261,7 @@ fn own_number(
     places: &mut BTreeMap<u32, Place>,
     diagnostics: &mut Diagnostics,
 ) -> Option<u32> {
-    // After a mistake, nobody will see the slides, so any other state will do.
+    // After too many errors nobody will see the slides, so any state will do.
     let cell = filled(table, row, column).filter(|_| !is_enough(diagnostics))?;
     let state = state(&cell, diagnostics)?;
     if let Some(first) = places.get(&state) {
@@ -273,19 +273,20 @@ fn own_number(
     Some(state)
 }
 
-/// What the rows of a table need to know of each other.
+/// The rows of a table in the order of the slides, with the names of their pages.
 struct Order<'t> {
     table: &'t Table,
-    /// The rows of the slides that are shown, in their order.
+    /// The rows of the visible slides, in their order.
     rows: Vec<NumberedRow<'t>>,
-    /// The rows of those that are not.
+    /// The rows of the hidden slides.
     hidden: Vec<NumberedRow<'t>>,
-    /// The names of the scenes that they show, by state.
+    /// The name of the scene that each slide shows, by state.
     shown: BTreeMap<u32, &'t str>,
 }
 
 impl<'t> Order<'t> {
-    /// Names the pages, and takes out the hidden slides. These keep their names for later.
+    /// Names the pages, and separates the hidden slides. These get names, too, so that hiding a
+    /// slide renames no other page.
     fn of(
         table: &'t Table,
         mut rows: Vec<NumberedRow<'t>>,
@@ -322,8 +323,8 @@ impl<'t> Order<'t> {
         }
     }
 
-    /// The page for each name that a link may use: a page, the state of a slide, or a scene, which
-    /// leads to the first slide that shows it. Hidden slides have an empty one.
+    /// Returns the page for each target that a link may use: a page, the state of a slide, or a
+    /// scene, which leads to the first slide that shows it. The page of a hidden slide is empty.
     fn pages(&self) -> BTreeMap<String, String> {
         let pages = ["index", "overview"].map(|name| (name.to_string(), format!("{name}.html")));
         let mut pages = BTreeMap::from(pages);
@@ -336,7 +337,7 @@ impl<'t> Order<'t> {
         let hidden = self.hidden.iter().map(|row| (row, String::new()));
         let all: Vec<(&NumberedRow<'_>, String)> = shown.chain(hidden).collect();
 
-        // A state is the name of its own slide, whatever scenes are called.
+        // States go first, so that they win over a scene with a number as its name.
         for (row, page) in &all {
             pages.insert(row.state.to_string(), page.clone());
         }
@@ -350,7 +351,7 @@ impl<'t> Order<'t> {
         pages
     }
 
-    /// The file name of the `nth` slide's page.
+    /// Returns the file name of the page of a visible slide.
     fn page(&self, nth: usize) -> String {
         let NumberedRow { state, name, .. } = &self.rows[nth];
         match name {
@@ -390,19 +391,19 @@ impl<'t> Order<'t> {
     }
 }
 
-/// A row of the table, as its author sees it.
+/// A row of the table with the source of its cells, for editing.
 pub struct WrittenSlide {
-    /// Its position in the table, from 0.
+    /// Its index in the table.
     pub row: usize,
-    /// The place that it has in common with its [`Slide`].
+    /// The span that it has in common with its [`Slide`].
     pub place: Place,
-    /// Whether it is no slide for now.
+    /// Whether the slide is hidden.
     pub is_hidden: bool,
     /// Its cells by column.
     pub cells: BTreeMap<&'static str, String>,
 }
 
-/// All rows of a table in the order of the slides, with those that are hidden.
+/// Returns all rows of a table in the order of the slides, including hidden ones. Ignores errors.
 pub fn written(source: &Arc<Source>) -> Vec<WrittenSlide> {
     let mut mistakes = Diagnostics::new();
     let table = tsv::read(source, COLUMNS, &mut mistakes);
@@ -448,7 +449,7 @@ fn render_text(
     }
 }
 
-/// What a reader may do on the slide of a row: everything, unless the row says otherwise.
+/// Parses the navigation of a slide. Everything is allowed unless the row says otherwise.
 fn ways(table: &Table, row: &Row, diagnostics: &mut Diagnostics) -> Ways {
     let [back, on, reset] = [
         SlideColumn::PrevEnabled,
@@ -475,7 +476,7 @@ fn warn_of_hidden_rows(rows: &[Place], diagnostics: &mut Diagnostics) {
     diagnostics.push(Diagnostic::warning(first.clone(), message).help(help));
 }
 
-/// The cell that stands for the whole row.
+/// Returns the cell that stands for the whole row in messages: its number, or else its title.
 fn first<'t>(table: &'t Table, row: &'t Row) -> Cell<'t> {
     let first = NUMBERS
         .iter()
@@ -484,12 +485,12 @@ fn first<'t>(table: &'t Table, row: &'t Row) -> Cell<'t> {
     first.expect("every row has a title")
 }
 
-/// The cell of a row in a column, if the table has that column.
+/// Returns the cell of a row in a column, if the table has that column.
 fn cell<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
     table.cell(row, column as usize)
 }
 
-/// The same, unless it is a text for readers and a spreadsheet hides its column.
+/// Returns the cell, unless it is a text for readers and a spreadsheet hides its column.
 fn seen<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
     cell(table, row, column).filter(|cell| !(column.is_public_text() && is_in_hidden_column(cell)))
 }
@@ -513,7 +514,7 @@ fn warn_of_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// The cell of a row in a column, unless it is empty.
+/// Returns the cell of a row in a column, unless it is empty.
 fn filled<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
     cell(table, row, column).filter(|cell| !cell.text.trim().is_empty())
 }
@@ -528,7 +529,8 @@ fn state(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> Option<u32> {
     state
 }
 
-/// A whole number as people, spreadsheets and scripts write it: `16`, `16.0`, `16,00`, `1.6E+01`.
+/// Parses a whole number as people, spreadsheets and scripts write it: `16`, `16.0`, `16,00`,
+/// `1.6E+01`.
 fn whole(text: &str) -> Option<u32> {
     let text = text.trim().replace(',', ".");
     if text.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -567,7 +569,7 @@ fn twice(column: &str, state: u32, again: Place, first: Place) -> Diagnostic {
         .help("give each slide its own number, or none")
 }
 
-/// A cell as it is quoted in messages.
+/// Quotes the text of a cell for a message.
 fn quoted(text: &str) -> String {
     if text.is_empty() {
         "an empty cell".to_string()
@@ -576,7 +578,7 @@ fn quoted(text: &str) -> String {
     }
 }
 
-/// Reads a number, in which a spreadsheet may have written a comma.
+/// Parses an opacity, in which a spreadsheet may have written a decimal comma.
 fn opacity(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> f64 {
     match cell.text.trim().replace(',', ".").parse() {
         Ok(opacity) if (0.0..=1.0).contains(&opacity) => opacity,
@@ -589,7 +591,8 @@ fn opacity(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> f64 {
     }
 }
 
-/// What people and spreadsheets write for yes and for no, in the languages that Synod has words in.
+/// The words for yes and for no that people and spreadsheets write, in the languages that Synod
+/// supports.
 const YES: [&str; 10] = [
     "x",
     "yes",

@@ -1,4 +1,4 @@
-//! Reads the answers from which readers choose before a story.
+//! Turns the key `guess` into the answers from which readers choose before a story.
 //!
 //! An answer is about the end of the story (`when`), or about every run of the scene (`always` and
 //! `breaks`), which a search decides. If the question is about an idea, its author says which
@@ -20,24 +20,25 @@ const ANSWER_MAX: usize = 60;
 #[derive(Clone, Debug)]
 pub struct WrittenAnswer {
     say: Placed<String>,
-    /// What makes it right: one of `when`, `always` and `breaks`, and its value. `right` has none.
+    /// The key that makes it right (`when`, `always`, `breaks` or `right`) and its value, which is
+    /// empty for `right`.
     right: Option<(&'static str, Placed<String>)>,
 }
 
-/// An answer.
+/// An answer that readers can choose.
 #[derive(Clone, Debug)]
 pub struct Answer {
     /// The answer in Markdown.
     pub say: Placed<String>,
     /// The same as sanitized HTML.
     pub html: String,
-    /// What makes it right.
+    /// The condition under which it is right.
     pub right_if: RightIf,
     /// Whether it is right. `None` until a search has decided it.
     pub is_right: Option<bool>,
 }
 
-/// What makes an answer right.
+/// The condition under which an answer is right.
 #[derive(Clone, Debug)]
 pub enum RightIf {
     /// The condition holds at the end of the story.
@@ -46,12 +47,12 @@ pub enum RightIf {
     Always(ClaimId),
     /// Some run breaks it.
     Breaks(ClaimId),
-    /// Its author says so, or not.
+    /// Its author has declared whether it is.
     Said(bool),
 }
 
 impl Answer {
-    /// The claim about every run that it depends on.
+    /// Returns the claim that a search has to decide for this answer, if any.
     pub fn asks_search(&self) -> Option<ClaimId> {
         match self.right_if {
             RightIf::Holds(_) | RightIf::Said(_) => None,
@@ -60,7 +61,7 @@ impl Answer {
     }
 }
 
-/// Reads one answer as it is written.
+/// Parses the table of one answer.
 pub(super) fn written(mut keys: Keys<'_>) -> Option<WrittenAnswer> {
     let reader = keys.reader;
     let place = keys.place().clone();
@@ -92,8 +93,8 @@ pub(super) fn written(mut keys: Keys<'_>) -> Option<WrittenAnswer> {
     Some(WrittenAnswer { say, right: first })
 }
 
-/// Reads the answers of a scene that plays `program`. `None` after mistakes, which go to
-/// `reader`.
+/// Resolves the claims and conditions of answers against the protocol. Returns `None` after errors,
+/// which go to `reader`.
 pub(super) fn read(
     written: &[WrittenAnswer],
     program: &Program,
@@ -131,7 +132,7 @@ pub(super) fn read(
         }
     }
 
-    // New conditions are read together after the loop, because the program must know all of them.
+    // New conditions are parsed together after the loop, because the program must know all of them.
     let mut texts: Vec<(&str, Place)> = Vec::new();
     let mut known = Vec::new();
     for WrittenAnswer { right, .. } in written {
@@ -176,7 +177,7 @@ pub(super) fn read(
     Some(answers)
 }
 
-/// What a claim is about that no single state or step can break.
+/// Returns a phrase for the subject of a claim that no single state or step can break.
 fn about(kind: &ClaimKind) -> &'static str {
     match kind {
         ClaimKind::Eventually => "happens sooner or later",
@@ -191,7 +192,7 @@ fn can_break(claim: &Claim) -> bool {
     claim.is_invariant() || matches!(claim.kind.decided_by(), DecidedBy::Steps)
 }
 
-/// Reads the name of a claim that a search can decide.
+/// Resolves the value of `always` or `breaks` to a claim that a search can decide.
 fn claim_of(
     key: &str,
     name: &Placed<String>,

@@ -8,7 +8,7 @@ pub const ACTORS_OF_A_ROLE_MAX: u8 = 9;
 /// The maximum number of roles.
 pub const ROLES_MAX: usize = 8;
 
-/// The names that a deck gives to its roles, by role.
+/// The display names that a deck gives to its roles, by role.
 pub type RoleNames = BTreeMap<String, RoleName>;
 
 /// The roles of a scene, in the direction of the messages, and the number of actors in each.
@@ -16,46 +16,46 @@ pub type RoleNames = BTreeMap<String, RoleName>;
 pub struct Cast {
     /// The name of each role and its number of actors.
     pub roles: Vec<(String, u8)>,
-    /// What readers see instead of the names of some roles.
+    /// The display names of the roles that have one.
     pub called: RoleNames,
 }
 
 /// One actor of a cast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Actor {
-    /// The position of its role in the cast.
+    /// The index of its role in the cast.
     pub role: usize,
     /// Its number within its role, from 1.
     pub number: u8,
 }
 
 impl Cast {
-    /// All actors, role by role.
+    /// Returns all actors, role by role.
     pub fn actors(&self) -> impl Iterator<Item = Actor> + '_ {
         (0..self.roles.len()).flat_map(|role| self.actors_of(role))
     }
 
-    /// The actors of one role.
+    /// Returns the actors of the role with this index.
     pub fn actors_of(&self, role: usize) -> impl Iterator<Item = Actor> + use<> {
         (1..=self.roles[role].1).map(move |number| Actor { role, number })
     }
 
-    /// The position of the role called `name`.
+    /// Looks up the index of a role by its name.
     pub fn role(&self, name: &str) -> Option<usize> {
         self.roles.iter().position(|(role, _)| role == name)
     }
 
-    /// The name of an actor's role.
+    /// Returns the name of an actor's role.
     pub fn role_name(&self, actor: Actor) -> &str {
         &self.roles[actor.role].0
     }
 
-    /// The name of an actor, as authors write it: `acceptor 2`.
+    /// Returns the name of an actor as authors write it: `acceptor 2`.
     pub fn name(&self, actor: Actor) -> String {
         format!("{} {}", self.role_name(actor), actor.number)
     }
 
-    /// The same as readers see it: `Käufer 2` or `Alice`.
+    /// Returns the name of an actor as readers see it: `Käufer 2` or `Alice`.
     pub fn shown(&self, actor: Actor) -> String {
         let called = self.called.get(self.role_name(actor));
         let own = called.and_then(|called| called.of(actor.number));
@@ -63,8 +63,8 @@ impl Cast {
         own.map_or_else(|| format!("{role} {}", actor.number), str::to_string)
     }
 
-    /// The actors that `words` names: one (`acceptor 2`) or all of a role (`acceptor`). Empty if
-    /// there is no such actor.
+    /// Looks up one actor (`acceptor 2`) or all actors of a role (`acceptor`). The result is empty
+    /// for an unknown name.
     pub fn named(&self, words: &str) -> Vec<Actor> {
         if let Some(role) = self.role(words) {
             return self.actors_of(role).collect();

@@ -1,4 +1,4 @@
-//! Finds out between which actors of a protocol messages travel.
+//! Turns a protocol into the pairs of actors between which its messages travel.
 //!
 //! If a role sends to a whole set of another role, every actor of the first is connected to every
 //! actor of the second. If its actors send to their neighbours, they form a ring. If it sends only
@@ -13,7 +13,7 @@ use crate::protocol::visit;
 use crate::scene::cast::Actor;
 use std::collections::BTreeSet;
 
-/// Pairs of roles, sender first.
+/// The pairs of roles between which messages travel, sender first.
 #[derive(Debug, Default)]
 pub struct Channels {
     /// The pairs in which the sender sends to a set of actors.
@@ -24,7 +24,7 @@ pub struct Channels {
     pub any: BTreeSet<(RoleId, RoleId)>,
 }
 
-/// The roles of a protocol between which messages travel.
+/// Finds the channels of a protocol by inspecting its `send` statements.
 pub fn of(program: &Program) -> Channels {
     let mut channels = Channels::default();
     for from in program.role_ids() {
@@ -47,7 +47,8 @@ pub fn of(program: &Program) -> Channels {
 }
 
 impl Channels {
-    /// Adds the receivers of what the role `from` sends, as far as the text shows them.
+    /// Adds the receivers of a `send` in the role `from`, as far as the expression reveals them
+    /// without a run.
     fn add(&mut self, from: RoleId, to: &Expr) {
         use BinaryFunction::{Except, Minus, Union, With};
 
@@ -71,14 +72,14 @@ impl Channels {
     }
 }
 
-/// The connections between neighbours in the ring of these actors.
+/// Returns the connections between neighbours in a ring, each with the lower actor first.
 pub fn around(ring: &[Actor]) -> impl Iterator<Item = (Actor, Actor)> + '_ {
     let next = ring.iter().cycle().skip(1);
     let pairs = ring.iter().zip(next).filter(|(one, other)| one != other);
     pairs.map(|(one, other)| (*one.min(other), *one.max(other)))
 }
 
-/// Every connection between one of `these` and one of `those`.
+/// Returns every connection between two groups of actors, each with the lower actor first.
 pub fn between<'a>(
     these: &'a [Actor],
     those: &'a [Actor],
@@ -90,8 +91,8 @@ pub fn between<'a>(
     others.map(|(one, other)| (one.min(other), one.max(other)))
 }
 
-/// The roles of the sender of a rule's message, of whoever has crashed or, for an action, of its
-/// parameter.
+/// Returns the possible roles of the actor that a rule binds: the sender of its message, the actor
+/// that has crashed or, for an action, its parameter.
 fn senders(program: &Program, rule: &Rule) -> Vec<RoleId> {
     let mut roles = Vec::new();
 
@@ -130,13 +131,14 @@ fn senders(program: &Program, rule: &Rule) -> Vec<RoleId> {
     roles
 }
 
-/// The role of the actors in a register that holds a set, if the protocol only puts actors of one
-/// role into it.
+/// Infers the role of the actors in a register that holds a set. Returns `None` unless the protocol
+/// puts actors of exactly one role into it.
 pub fn members(program: &Program, role: RoleId, register: RegisterId) -> Option<RoleId> {
     let mut roles = BTreeSet::new();
     for rule in &program.roles[role].rules {
-        // The local value in which the rule has an actor: whoever has crashed, sent its message, or
-        // was chosen.
+        // The index of the local in which the rule binds an actor. The sender of a message comes
+        // after the values that it carries; a crashed actor and the parameter of an action come
+        // first.
         let sender = match rule.trigger {
             Trigger::Message { message, .. } if program.crash == Some(message) => Some(0),
             Trigger::Message { carries, .. } => Some(carries),

@@ -1,5 +1,4 @@
-//! Dares readers, who decide which message arrives next, to break a claim or to reach a goal, and
-//! says how many moves that takes at least.
+//! Turns the shortest run that solves a dare into the clicks that a reader would make.
 
 use crate::checker::result::SearchResult;
 use crate::scene::play::{Dare, Play};
@@ -12,7 +11,7 @@ use crate::simulation::world::{Envelope, Step};
 pub const MOVE_MS: u32 = 1_000;
 
 impl Play {
-    /// Takes what the search for a shortest run has found.
+    /// Stores the result of the search for a shortest solution.
     pub(super) fn take_dare(&mut self, run: Option<&[Move]>, result: &SearchResult) {
         let SearchResult {
             states, complete, ..
@@ -26,7 +25,8 @@ impl Play {
         });
     }
 
-    /// The clicks with which a reader makes these moves.
+    /// Converts moves to the clicks with which a reader makes them. Returns `None` if one of them
+    /// cannot be clicked.
     fn clicks_of(&self, moves: &[Move]) -> Option<Vec<Click>> {
         let stage = self.stage(0);
         let mut timeline = Timeline::open(stage).ok()?;
@@ -35,6 +35,7 @@ impl Play {
             let at = nth * MOVE_MS;
             timeline.run(stage, Until::Time(at)).ok()?;
 
+            // Only the first step of a move is clicked; the others follow from it.
             let mut after = timeline.world.clone();
             let first = *moves::steps(self.rules(), &mut after, one, self.drive)
                 .ok()?

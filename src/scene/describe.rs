@@ -12,7 +12,7 @@ use crate::story::sentences::{self, Moment};
 use crate::words::{Words, capitalized};
 
 /// Describes the picture as a whole, in full sentences. The registers of each actor are in its
-/// [`label`].
+/// [`describe_actor`] instead.
 pub fn describe(scene: &Scene) -> String {
     if let Some(description) = &scene.description {
         return description.clone();
@@ -56,13 +56,13 @@ pub fn describe(scene: &Scene) -> String {
     text.trim_end().to_string()
 }
 
-/// A sentence about some actors, with the words for one actor or for several.
+/// Returns a sentence about some actors. The keys name its template in the singular and the plural.
 fn about(scene: &Scene, one: &str, many: &str, actors: &[Actor]) -> String {
     let name = if actors.len() == 1 { one } else { many };
     scene.words.with(name, &[("who", &names(scene, actors))])
 }
 
-/// What happens in the story of a scene, in order.
+/// Describes the events of the story in order, with the sentences of the protocol.
 pub fn story(play: &Play) -> Vec<Moment> {
     let mut story = sentences::of_events(
         &play.words,
@@ -81,7 +81,7 @@ pub fn story(play: &Play) -> Vec<Moment> {
     story
 }
 
-/// Explains that a run with this timing has ended only because of a limit in the protocol, if so.
+/// Returns a sentence that says so if a run has ended only because of a limit in the protocol.
 pub fn limit_reached(play: &Play, timing: usize, run: &Timeline) -> Option<String> {
     let nth = limit::reached(play.stage(timing), run)?;
     let name = play.program.limits[nth].0.replace('_', " ");
@@ -92,8 +92,8 @@ pub fn limit_reached(play: &Play, timing: usize, run: &Timeline) -> Option<Strin
     )
 }
 
-/// The name of an actor for readers: `acceptor 2`, `Käufer 2` or `Alice`, as in
-/// [`crate::protocol::show::actor`].
+/// Returns the name of an actor for readers: `acceptor 2`, `Käufer 2` or `Alice`. It has to agree
+/// with the names in the sentences of a protocol.
 fn name(scene: &Scene, actor: Actor) -> String {
     if let Some(name) = scene.still.names.get(&actor) {
         return name.clone();
@@ -113,12 +113,12 @@ fn name(scene: &Scene, actor: Actor) -> String {
     }
 }
 
-/// Whether a role has a name of its own, and one actor: the picture shows Alice, not 1 Alice.
+/// Whether a role has a display name and only one actor, so that it reads "Alice", not "1 Alice".
 fn is_unique(scene: &Scene, role: &str, number: u8) -> bool {
     number == 1 && scene.cast.called.contains_key(role)
 }
 
-/// The name and the state of an actor: `server 1, crashed`.
+/// Describes an actor by its name and its state: `server 1, crashed`.
 pub fn label(scene: &Scene, actor: Actor) -> String {
     let mut label = name(scene, actor);
     if scene.dead.contains(&actor) {
@@ -142,7 +142,7 @@ pub fn label(scene: &Scene, actor: Actor) -> String {
     label
 }
 
-/// Who takes part, and the messages on their way.
+/// Returns the sentence that lists the cast and the messages in flight.
 fn who(scene: &Scene) -> String {
     let mut all = Vec::new();
     for (role, number) in &scene.cast.roles {
@@ -172,8 +172,7 @@ fn counted(scene: &Scene, role: &str, number: u8) -> String {
     }
 }
 
-/// The name of a role for readers, in the singular or the plural, depending on the number of its
-/// actors.
+/// Returns the name of a role for readers, in the singular or the plural.
 pub fn role_name(scene: &Scene, role: &str, number: u8) -> String {
     if let Some(RoleName { one, many, .. }) = scene.cast.called.get(role) {
         return if number == 1 { one } else { many }.clone();
@@ -197,7 +196,7 @@ fn in_words(registers: &[ShownRegister]) -> String {
         .join(", ")
 }
 
-/// `every acceptor` for all actors of a role, otherwise the name of each.
+/// Lists actors by name, or as `every acceptor` if they are all actors of their role.
 fn names(scene: &Scene, actors: &[Actor]) -> String {
     let mut words = Vec::new();
 

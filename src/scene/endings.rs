@@ -1,4 +1,4 @@
-//! Finds a run for each way in which runs of a scene can end, so that a reader can see another one.
+//! Finds a run for each outcome of a scene, so that a reader can watch the other endings.
 
 use crate::protocol::evaluate::Choice;
 use crate::protocol::value::ActorId;
@@ -12,30 +12,33 @@ use crate::simulation::timeline::{self, Act, Click, Stage, Timeline, Until};
 use crate::simulation::world::World;
 use std::collections::BTreeMap;
 
-/// How many runs are tried.
+/// The number of random runs that are tried.
 const TRIES: u32 = 600;
-/// After this many runs without an end, if none has ended, no more are tried.
+/// The search gives up after this many runs that do not come to rest, unless it has found an
+/// ending.
 const ENDLESS_MAX: u32 = 50;
 /// The maximum number of clicks in a run.
 const CLICKS_MAX: usize = 120;
-/// The latest time at which clients ask, and at which actors crash, in milliseconds.
+/// The times before which clients ask, and before which actors crash, in milliseconds.
 const ASKED_MS: u32 = 1_000;
 const CRASHED_MS: u32 = 4_000;
 
-/// Finds a run for each of these endings by clicking at random, and returns the one with the fewest
-/// clicks as a link.
+/// Looks for a run to each of the `endings` by clicking at random. Returns the one with the fewest
+/// clicks for each, encoded as in links.
 pub fn find(play: &Play, endings: &BTreeMap<String, u64>) -> BTreeMap<String, String> {
     let mut runs: BTreeMap<String, (usize, String)> = BTreeMap::new();
     let mut endless = 0;
 
     for nth in 0..TRIES {
+        // Each attempt has a generator of its own, so the result is the same in every build. The
+        // rest of the key is arbitrary, but the runs in pages and in `.checks` depend on it.
         let mut chance = Stream::new([nth, 0, 0, 11]);
         let timing = nth as usize % play.timings.len();
 
         let clicks = match play.drive {
             Drive::Auto => Some(automatic(play, nth, &mut chance)),
             Drive::Step => stepped(play, timing, &mut chance),
-            // Its runs end wherever a reader stops.
+            // Such a run ends wherever its reader stops.
             Drive::Network(_) => None,
         };
 
@@ -58,6 +61,7 @@ pub fn find(play: &Play, endings: &BTreeMap<String, u64>) -> BTreeMap<String, St
 
         let known = runs.get(&ending);
         let is_shorter = known.is_none_or(|(length, _)| clicks.len() < *length);
+        // A run with a click that did nothing would confuse readers.
         if endings.contains_key(&ending) && run.idle.is_empty() && is_shorter {
             runs.insert(ending, (clicks.len(), link::write(timing, &clicks)));
         }
@@ -68,7 +72,7 @@ pub fn find(play: &Play, endings: &BTreeMap<String, u64>) -> BTreeMap<String, St
         .collect()
 }
 
-/// How a run that [`find`] has found ends. `None` if it is not a run of this scene.
+/// Replays an encoded run and returns its outcome, or `None` if it is not a run of this scene.
 pub fn of(play: &Play, run: &str) -> Option<String> {
     let (timing, clicks) = link::read(run)?;
     if timing >= play.timings.len() || !clicks.iter().all(|click| fits(play, click.act)) {
@@ -79,7 +83,7 @@ pub fn of(play: &Play, run: &str) -> Option<String> {
     claims::outcome_in(play.rules(), &run.world).filter(|_| run.idle.is_empty())
 }
 
-/// Whether all actors that a click is about exist.
+/// Whether the click is about actors of this scene.
 fn fits(play: &Play, act: Act) -> bool {
     let is_there = |actor: ActorId| actor.0 < play.cluster.size();
     match act {
@@ -89,8 +93,9 @@ fn fits(play: &Play, act: Act) -> bool {
     }
 }
 
-/// Every actor that acts by hand is clicked at some time; later tries have more crashes. If readers
-/// may isolate actors, up to two are isolated, and half of these are healed.
+/// Draws the clicks of a run in which actors act by themselves. Every actor that acts by hand is
+/// clicked at some time. If readers may cause these faults, up to three actors crash and up to two
+/// are isolated, half of which are healed.
 fn automatic(play: &Play, nth: u32, chance: &mut Stream) -> Vec<Click> {
     let mut clicks = Vec::new();
     for actor in play.cluster.actors() {
@@ -105,6 +110,7 @@ fn automatic(play: &Play, nth: u32, chance: &mut Stream) -> Vec<Click> {
     service.retain(|actor| !World::is_outside(play.rules(), *actor));
     let can = |fault| play.faults.has(fault) && !service.is_empty();
 
+    // The number of crashes goes 0, 1, 2, 3 in blocks of 20 attempts, so the first ones have none.
     let crashes = if can(Fault::Kill) { nth / 20 % 4 } else { 0 };
 
     for _ in 0..crashes {
@@ -116,6 +122,8 @@ fn automatic(play: &Play, nth: u32, chance: &mut Stream) -> Vec<Click> {
         }
     }
 
+    // Likewise 0, 1, 2 in blocks of 7. The periods, 80 and 21, have no common factor, so every
+    // number of crashes meets every number of isolations.
     let isolated = if can(Fault::Isolate) { nth / 7 % 3 } else { 0 };
 
     for _ in 0..isolated {
@@ -139,13 +147,13 @@ fn automatic(play: &Play, nth: u32, chance: &mut Stream) -> Vec<Click> {
     clicks
 }
 
-/// A time before this one. Times are multiples of 20 ms, which keeps links short.
+/// Draws a time before `end_ms`. Times are multiples of 20 ms, which keeps links short.
 fn moment(end: u32, chance: &mut Stream) -> u32 {
     chance.below(end / 20) * 20
 }
 
-/// A click on an actor. If it may have to choose, it does any of its actions by hand, whether or
-/// not that will be possible.
+/// Draws a click on an actor. If the actor has a choice, this picks any of its actions by hand,
+/// whether or not that will be enabled.
 fn by_hand(play: &Play, actor: ActorId, chance: &mut Stream) -> Act {
     let role = &play.program.roles[play.cluster.role(actor)];
     let mut all: Vec<usize> = (0..role.rules.len()).collect();
@@ -163,7 +171,7 @@ fn by_hand(play: &Play, actor: ActorId, chance: &mut Stream) -> Act {
     Act::Do(actor, Choice { rule, nth })
 }
 
-/// A run that is clicked as it goes.
+/// A run in progress, with the clicks so far.
 struct Attempt<'a> {
     stage: Stage<'a>,
     timeline: Timeline,
@@ -171,7 +179,7 @@ struct Attempt<'a> {
 }
 
 impl Attempt<'_> {
-    /// Clicks now. `None` if the run stops with an error.
+    /// Clicks at the current time. Returns `None` if the run stops with an error.
     fn click(&mut self, act: Act) -> Option<()> {
         let at = self.timeline.now;
         self.clicks.push(Click { at, act });
@@ -193,6 +201,7 @@ fn stepped(play: &Play, timing: usize, chance: &mut Stream) -> Option<Vec<Click>
     };
 
     let roles = play.program.roles.len();
+    // A weight is 1, 4, 16 or 64.
     let eager: Vec<u32> = (0..roles).map(|_| 1 << (2 * chance.below(4))).collect();
 
     let lost = if play.faults.has(Fault::Drop) {
@@ -254,7 +263,7 @@ fn stepped(play: &Play, timing: usize, chance: &mut Stream) -> Option<Vec<Click>
     None
 }
 
-/// One of these actors at random. Twice the weight is twice the chance.
+/// Picks one of the actors at random, with a probability in proportion to its weight.
 fn weighted(
     actors: &[ActorId],
     weight: impl Fn(ActorId) -> u32,

@@ -1,5 +1,5 @@
-//! Gives a scene what searches have found out about it: the run that it asks for, how its runs can
-//! end, and what goes wrong without the lines that readers may strike out.
+//! Applies the results of searches to a scene: the run that it asks for, the endings of its runs,
+//! and the claims that break in its variants.
 
 use crate::checker::finding::Unit;
 use crate::checker::result::SearchResult;
@@ -13,16 +13,16 @@ use crate::simulation::claims::holds_in;
 use crate::simulation::moves::{self, Move};
 use crate::story::mistakes;
 
-/// What searches have found out about a scene, unless they are left for later.
+/// The search results for a scene. A result is missing if its search has been deferred.
 #[derive(Debug, Default)]
 pub struct SceneFindings {
-    /// About the scene itself.
+    /// The result for the scene itself.
     pub own: Option<SearchResult>,
-    /// About the scene without each of the lines that readers may strike out.
+    /// The result for each variant with a switched line.
     pub switches: Vec<Option<SearchResult>>,
-    /// About the scene with each combination of the numbers that readers may change.
+    /// The result for each combination of the numbers that readers may change.
     pub turned: Vec<Option<SearchResult>>,
-    /// About the claims on which the answers for readers depend.
+    /// The result for each claim on which an answer depends.
     pub answers: Vec<(ClaimId, SearchResult)>,
 }
 
@@ -33,8 +33,7 @@ impl Scene {
         play.is_some_and(|play| !play.answers.is_empty())
     }
 
-    /// Takes what searches have found out. If the scene asks for a run that does not exist, that is
-    /// a mistake.
+    /// Applies the search results. It is an error if the scene asks for a run that does not exist.
     pub fn take(&mut self, findings: &SceneFindings, diagnostics: &mut Diagnostics) {
         let Some(play) = &mut self.play else { return };
         if let Some(result) = &findings.own {
@@ -52,12 +51,13 @@ impl Scene {
             }
         }
 
-        // If the scene asks for a run, nobody knows how its story ends before that has been found.
+        // A story that ends with a `find` is incomplete until its search has run.
         let is_told = findings.own.is_some() || play.find.as_ref().is_none_or(|it| it.is_dare);
         if is_told {
             play.judge_answers(&findings.answers, diagnostics);
         }
 
+        // The runs that were found may show longer values and other messages than any before.
         if play.find.is_some() || !play.switches.is_empty() || !play.turned.is_empty() {
             self.make_room();
         }
@@ -84,7 +84,8 @@ impl Play {
         }
     }
 
-    /// Takes what goes wrong without a line, or how much was searched in vain.
+    /// Applies the result for a variant: the claim that breaks, or the extent of the search if none
+    /// does.
     fn take_what_breaks(&mut self, result: &SearchResult) {
         let claim = result.broken_claim(&self.program);
         self.findings.broken = what_breaks(self, result);
@@ -92,7 +93,7 @@ impl Play {
         self.findings.is_of_states = claim.is_some_and(|it| self.program.claims[it].is_invariant());
 
         if self.find.is_some() {
-            // Readers are to find the run themselves.
+            // A variant keeps `find` only for a dare, where readers look for the run themselves.
             return self.take_dare(self.run_of(result).as_deref(), result);
         }
 
@@ -108,14 +109,14 @@ impl Play {
         }
     }
 
-    /// The run that a search has found, if there is one.
+    /// Decodes the moves of the run in a search result, if it has one.
     fn run_of(&self, result: &SearchResult) -> Option<Vec<Move>> {
         let run = moves::read(self.rules(), &self.searched(), self.drive, &result.run);
         run.filter(|run| !run.is_empty())
     }
 }
 
-/// Says on a page what is broken, or how much was searched in vain.
+/// Describes for readers which claim is broken, or how much was searched without breaking one.
 fn what_breaks(play: &Play, result: &SearchResult) -> String {
     let (words, program) = (&play.words, &play.program);
     let holds = |name| words.counted(name, result.states, &grouped(result.states));
@@ -143,7 +144,7 @@ fn what_breaks(play: &Play, result: &SearchResult) -> String {
     }
 }
 
-/// Reports that there is no run to show.
+/// Returns the error for a `find` whose search has produced no run.
 fn not_found(play: &Play, find: &Find, result: &SearchResult) -> Diagnostic {
     let (name, claim) = (&find.name, &play.program.claims[find.claim]);
     let is_goal = claim.kind == ClaimKind::Goal;

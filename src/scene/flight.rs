@@ -1,4 +1,4 @@
-//! A message between two actors of a picture, and what has become of it.
+//! A message between two actors of a picture, and whether it has arrived.
 
 use crate::scene::cast::Actor;
 
@@ -11,11 +11,11 @@ pub struct Flight {
     pub to: Actor,
     /// The text that it shows: `accept 2, 1`.
     pub label: String,
-    /// What has become of it.
+    /// Whether it has arrived.
     pub fate: Fate,
 }
 
-/// What has become of a message at the moment of the picture.
+/// The status of a message at the moment of the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the names say it")]
 pub enum Fate {

@@ -14,13 +14,13 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A beat of a run as a picture.
 #[derive(Debug)]
 pub struct KeyFrame {
-    /// The scene at the end of the beat, with nothing to play.
+    /// The still picture at the end of the beat.
     pub scene: Scene,
     /// The messages that travelled, in the order in which they were sent.
     pub flights: Vec<Flight>,
 }
 
-/// A key frame for each beat.
+/// Returns a key frame for each beat of the story.
 pub fn frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
     let mut world = play.opening.clone();
     let beats = 0..play.story.beats.len();
@@ -29,7 +29,7 @@ pub fn frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
         .collect()
 }
 
-/// The picture of a beat. `world` is as it was before, and afterwards as it is at the end.
+/// Returns the key frame of a beat, and advances `world` from the start of the beat to its end.
 fn frame(scene: &Scene, play: &Play, nth: usize, world: &mut World) -> KeyFrame {
     let mut travelled = BTreeMap::new();
 
@@ -43,7 +43,7 @@ fn frame(scene: &Scene, play: &Play, nth: usize, world: &mut World) -> KeyFrame 
             };
             travelled.insert(envelope.id, flight(scene, play, envelope, fate));
         }
-        // It has been applied before, when the story was told.
+        // This cannot fail: the same steps have been applied when the story was built.
         let _ = world.apply(play.rules(), event.step);
     }
     for envelope in &world.flying {
@@ -72,7 +72,7 @@ fn flight(scene: &Scene, play: &Play, envelope: &Envelope, fate: Fate) -> Option
     })
 }
 
-/// The scene as it looks in a given world.
+/// Returns a still picture of the scene in a given world.
 pub fn still(scene: &Scene, play: &Play, world: &World) -> Scene {
     let mut dead = BTreeSet::new();
     let mut isolated = BTreeSet::new();

@@ -1,4 +1,4 @@
-//! Proves that exactly one of the answers of a scene is right, and puts it where nobody expects it.
+//! Checks that exactly one answer of a scene is right, and shuffles the answers.
 
 use crate::checker::result::SearchResult;
 use crate::diagnostic::{Diagnostic, Diagnostics, grouped};
@@ -29,7 +29,7 @@ pub fn deal(scenes: &mut [Scene]) {
     for (name, answers) in plays.filter(|(_, answers)| !answers.is_empty()) {
         let are_numbers = answers.iter().all(|it| it.say.value.starts_with(is_digit));
 
-        // A list of numbers can only be turned round.
+        // A list of numbers can only be reversed, so its two cards stand for the two halves.
         let places = if are_numbers { 2 } else { answers.len() };
         let left = cards.entry(places).or_default();
         if left.is_empty() {
@@ -56,7 +56,7 @@ fn is_digit(letter: char) -> bool {
     letter.is_ascii_digit()
 }
 
-/// The numbers below `count` in an order that depends on `name`.
+/// Returns a permutation of `0..count` that depends only on `seed`.
 fn shuffled(count: usize, name: &str) -> Vec<usize> {
     let mut numbers: Vec<usize> = (0..count).collect();
     numbers.sort_by_cached_key(|nth| <[u8; 32]>::from(Sha256::digest(format!("{name} {nth}"))));
@@ -64,18 +64,18 @@ fn shuffled(count: usize, name: &str) -> Vec<usize> {
 }
 
 impl Play {
-    /// The world at the end of the story.
+    /// Returns the world at the end of the story.
     pub(super) fn last_world(&self) -> World {
         let mut world = self.opening.clone();
         for event in self.story.events() {
-            // It has been applied before, when the story was told.
+            // This cannot fail: the same steps have been applied when the story was built.
             let _ = world.apply(self.rules(), event.step);
         }
         world
     }
 
-    /// Decides which answer is right. It is a mistake if that is not exactly one. `searched` holds
-    /// the result of the search for each claim that an answer is about, as far as there is one.
+    /// Decides which answer is right, and reports an error unless that is exactly one. `results`
+    /// has the finished searches for the claims that answers depend on.
     pub(super) fn judge_answers(
         &mut self,
         searched: &[(ClaimId, SearchResult)],
@@ -130,8 +130,8 @@ impl Play {
         diagnostics.push(mistake.help(self.what_decides(&world)));
     }
 
-    /// Whether an answer is right; `Some(None)` if that has not been searched yet. `None` after a
-    /// mistake.
+    /// Whether an answer is right. Returns `Some(None)` if its search has not run yet, and `None`
+    /// after an error.
     fn judge(
         &self,
         answer: &Answer,
@@ -176,7 +176,7 @@ impl Play {
         Some(Some(is_right))
     }
 
-    /// The values at the end of the story that decide which answer is right.
+    /// Returns the help for a wrong number of right answers, with the values that decide them.
     fn what_decides(&self, world: &World) -> String {
         let mut registers = BTreeSet::new();
 

@@ -1,5 +1,5 @@
-//! Turns a run into what a picture with a line for each actor shows: what the actors hold after
-//! each of their events, and the messages between these events.
+//! Turns a run into a sequence diagram (`picture = "lines"`): the values of each actor after each
+//! of its events, and the messages between these events.
 
 use crate::protocol::show::with_dashes;
 use crate::protocol::value::ActorId;
@@ -10,25 +10,25 @@ use crate::simulation::fault::Fault;
 use crate::simulation::world::{Envelope, EnvelopeId, Step, World};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A run, as far as it is shown. All times are in milliseconds.
+/// The contents of a sequence diagram. All times are in milliseconds.
 #[derive(Clone, Debug, Default)]
 pub struct History {
-    /// The moments at which something happens, in order.
+    /// The distinct times of events, in order.
     pub moments: Vec<u32>,
-    /// What has happened to actors, and before that what they hold at the beginning.
+    /// The initial values of all actors, followed by their events.
     pub marks: Vec<Mark>,
     /// The messages, in the order of sending.
     pub letters: Vec<Letter>,
-    /// Which actors crash or come back, and when. The last part is whether they are up afterwards.
+    /// Crashes and restarts: the actor, the time, and whether it is up afterwards.
     pub turns: Vec<(Actor, u32, bool)>,
     /// The time up to which it is shown.
     pub now: u32,
 }
 
-/// A place on the line of an actor.
+/// A dot on the line of an actor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// Whose line it is.
+    /// The actor on whose line it is.
     pub actor: Actor,
     /// The time of the event. `None` at the beginning.
     pub at: Option<u32>,
@@ -36,7 +36,7 @@ pub struct Mark {
     pub holds: String,
 }
 
-/// A message on its way from one line to another.
+/// The arrow of a message from one line to another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Letter {
     /// Its sender.
@@ -54,11 +54,12 @@ pub struct Letter {
 }
 
 impl History {
-    /// The history of the story that `play` tells.
+    /// Builds the diagram of the whole story.
     pub fn of(cast: &Cast, play: &Play) -> History {
         let moments: BTreeSet<u32> = play.story.events().iter().map(|event| event.at).collect();
         let mut history = History {
             moments: moments.into_iter().collect(),
+            // Later than every event, but before `u32::MAX`, which the drawing uses for "never".
             now: u32::MAX - 1,
             ..History::default()
         };
@@ -123,7 +124,8 @@ impl History {
         history
     }
 
-    /// Adds a mark. What an actor does at one moment has one place.
+    /// Adds a mark. The events of an actor at the same time share one, with the last values that
+    /// changed.
     fn mark(&mut self, mark: Mark) {
         let mut before = self.marks.iter_mut().rev();
         match before.find(|it| it.actor == mark.actor && it.at == mark.at) {
@@ -134,7 +136,7 @@ impl History {
     }
 }
 
-/// A message on its way, if the picture has both of its actors.
+/// Returns the arrow of a message, if both its sender and its receiver are in the picture.
 fn letter(
     cast: &Cast,
     play: &Play,
@@ -156,7 +158,7 @@ fn letter(
 /// When each message arrives or gets lost, and whether it gets lost.
 pub type Ends = BTreeMap<EnvelopeId, (u32, bool)>;
 
-/// How each message ends that does.
+/// Returns the outcome of each message that arrives or gets lost during the story.
 pub fn ends(play: &Play) -> Ends {
     let mut ends = BTreeMap::new();
 
@@ -171,7 +173,8 @@ pub fn ends(play: &Play) -> Ends {
     ends
 }
 
-/// The values of an actor that differ from those in `held`, which is then up to date.
+/// Lists the values of an actor that differ from `last_values`, except empty ones, and updates
+/// `last_values`.
 fn changed(held: &mut Vec<String>, play: &Play, world: &World, id: ActorId) -> String {
     let mut now = Vec::new();
     let mut new = Vec::new();

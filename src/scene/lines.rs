@@ -1,4 +1,5 @@
-//! Reads and writes the sentences of a story where they stand, in the lines of `scenes.toml`.
+//! Reads the sentences of a story with their spans in `scenes.toml`, and turns a new story into an
+//! edit that leaves the other bytes alone.
 
 use crate::diagnostic::{Diagnostics, Place};
 use crate::scene::Scene;
@@ -9,33 +10,33 @@ use std::ops::Range;
 /// A sentence of a story.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sentence {
-    /// What it says, in Markdown.
+    /// Its text, in Markdown.
     pub say: String,
-    /// What happens during it.
+    /// Its `do` and `until`.
     pub wording: Wording,
 }
 
-/// A sentence that stands in the file.
+/// A sentence in the source.
 struct Line {
     sentence: Sentence,
-    /// Its place, from `{` to `}`.
+    /// Its span, from `{` to `}`.
     place: Place,
-    /// The key `say` with its value.
+    /// The span of the key `say` with its value.
     say: Place,
-    /// The same for keys that neither say nor do anything, such as `look`.
+    /// The spans of the keys other than `say`, `do` and `until`, such as `look`.
     others: Vec<Place>,
 }
 
-/// Where a scene has its keys.
+/// The spans of the keys of a scene.
 #[derive(Default)]
 struct Lines {
-    /// Its story, line by line.
+    /// Its story, sentence by sentence.
     story: Vec<Line>,
-    /// The places of all keys, each with its value.
+    /// The span of each key together with its value.
     keys: Vec<(String, Place)>,
 }
 
-/// The sentences of a scene as they stand in the file.
+/// Returns the sentences of a scene as they are written in the file.
 pub fn read(scene: &Scene) -> Vec<Sentence> {
     lines(scene)
         .story
@@ -57,7 +58,7 @@ fn lines(scene: &Scene) -> Lines {
             story: keys.tables("story").into_iter().filter_map(line).collect(),
         })
     };
-    // The mistakes in it are known.
+    // Errors have been reported when the scene was parsed.
     keyed::read(&scene.place.source, &mut Diagnostics::new(), of_scene)
         .flatten()
         .unwrap_or_default()
@@ -93,11 +94,11 @@ fn line(mut keys: Keys<'_>) -> Option<Line> {
     })
 }
 
-/// An edit of the file: a place, and its new text.
+/// An edit of the file: a span, and the text that replaces it.
 pub type Edit = (Place, String);
 
-/// The edit that gives a scene this story. Sentences that stand in the file already keep their
-/// lines. If something else happens during them, only that changes.
+/// Returns the edit that gives a scene this story. Sentences that are in the file already keep
+/// their lines; if their events differ, only `do` and `until` change.
 ///
 /// # Errors
 ///
@@ -115,19 +116,20 @@ pub fn write(scene: &Scene, story: &[Sentence]) -> Result<Edit, String> {
         return Err("write the story as a list first: `story = [ … ]`".to_string());
     }
 
-    // The story tells the slide instead of the demo, or of a run that a search has found.
+    // The story replaces the demo, or the run that a search has found.
     if let Some(told) = lines.key("demo").or(lines.key("find")) {
         return Ok((told.clone(), new(story)));
     }
     lines.insert(scene, &new(story))
 }
 
-/// The lines of a new story.
+/// Formats the key `story` with these sentences.
 pub fn new(story: &[Sentence]) -> String {
     format!("story = {}", list("", 0..0, &[], story))
 }
 
-/// The edit that gives a scene this list of labels, `without` or `with`, if that is a change.
+/// Returns the edit that sets `without` or `with` to these labels, or `None` if there is nothing to
+/// write.
 ///
 /// # Errors
 ///
@@ -147,7 +149,7 @@ pub fn write_labels(scene: &Scene, key: &str, labels: &[String]) -> Result<Optio
 }
 
 impl Lines {
-    /// The place of a key with its value.
+    /// Returns the span of a key with its value.
     fn key(&self, name: &str) -> Option<&Place> {
         self.keys
             .iter()
@@ -155,19 +157,20 @@ impl Lines {
             .map(|(_, place)| place)
     }
 
-    /// The place of a key with its list, and where the list begins.
+    /// Returns the span of a key with its list, and the offset of the list's `[`.
     fn list(&self, name: &str) -> Option<(&Place, usize)> {
         let place = self.key(name)?;
         let start = place.source.text[place.range.clone()].find('[')?;
         Some((place, place.range.start + start))
     }
 
-    /// Adds a line after the keys of the scene.
+    /// Returns the edit that adds a line after the last key of the scene.
     fn insert(&self, scene: &Scene, line: &str) -> Result<Edit, String> {
         let source = &scene.place.source;
         let last = self.keys.iter().map(|(_, place)| place.range.end).max();
         let rest = last.map(|last| source.text[last..].lines().next().unwrap_or_default());
         match (last, rest) {
+            // A `,` or `}` after the last key means an inline table, which has no lines of its own.
             (Some(last), Some(rest)) if !rest.trim_start().starts_with([',', '}']) => {
                 let end = last + rest.len();
                 Ok((source.place(end..end), format!("\n{line}")))
@@ -182,10 +185,11 @@ impl Lines {
     }
 }
 
-/// A list of sentences. What stood between two lines of the list at `value`, such as a comment,
-/// stays there if both do.
+/// Formats a list of sentences to replace the one at `old_range`. The text between two neighbours
+/// of the old list, such as a comment, is kept if they are still neighbours.
 fn list(text: &str, value: Range<usize>, old: &[Line], story: &[Sentence]) -> String {
     let mut list = String::from("[");
+    // The end of the last old sentence that was reused, and the index of its old successor.
     let mut end = value.start + 1;
     let mut next = Some(0);
     let mut left: Vec<usize> = (0..old.len()).collect();
@@ -223,7 +227,7 @@ fn list(text: &str, value: Range<usize>, old: &[Line], story: &[Sentence]) -> St
     }
 }
 
-/// A sentence in one line, from its keys as written.
+/// Formats a sentence as an inline table. `say` and `others` are keys with their values, as TOML.
 fn table(say: String, wording: &Wording, others: Vec<String>) -> String {
     let does = [("do", &wording.does), ("until", &wording.until)]
         .into_iter()

@@ -1,12 +1,12 @@
-//! Writes a run as text: for the address of a page, and for storing the runs that a build has
-//! found.
+//! Encodes a run as text and decodes it: for the address of a page, and for caching the runs that a
+//! build has found.
 //!
 //! In `1/0a0.400k5`, the run has the second seed, actor 0 acts at 0 ms, and actor 5 is killed at
 //! 400 ms. Each click has a letter: `a` act, `d` do (actor, rule, and the position of its parameter
 //! among the values to choose from, unless that is 0), `m` deliver a message (from, to, number),
 //! `l` leave the story (its number), or the letter of a fault ([`FAULTS`]), which happens to an
-//! actor or to a message. A new kind of click gets a line in [`written`] and one in [`read_act`],
-//! and a line in `web/player/simulation/link.js`, which reads and writes the same.
+//! actor or to a message. A new kind of click gets a line in `encode_act` and one in `decode_act`,
+//! and a line in `web/player/simulation/link.js`, which reads and writes the same format.
 //!
 //! In an address, this is followed by the reader's position, `/1200`, by the labels of the lines
 //! that are struck out, `/adopt.fence`, if they differ from those of the scene, and by the format
@@ -21,12 +21,12 @@ use crate::simulation::settle::Drive;
 use crate::simulation::timeline::{Act, Click, RUN_MS_MAX};
 use crate::simulation::world::World;
 
-/// A run as the address of a page says it.
+/// A run as decoded from the address of a page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Linked {
-    /// The position of its seed among those of the scene.
+    /// The index of its seed among those of the scene.
     pub seed: usize,
-    /// What the reader did.
+    /// The reader's clicks.
     pub clicks: Vec<Click>,
     /// The reader's position, in milliseconds.
     pub now: u32,
@@ -42,9 +42,11 @@ impl Linked {
     }
 }
 
-/// Reads the end of an address: `#run=0/0a3.400k5/1200_2.x4f`. `None` if it is damaged.
+/// Parses the fragment of an address: `#run=0/0a3.400k5/1200_2.x4f`. Returns `None` if it is
+/// damaged.
 pub fn read_address(address: &str) -> Option<Linked> {
     let (_, run) = address.rsplit_once('=')?;
+    // The format and the check after `_` are ignored here.
     let run = run.split('_').next()?;
     let parts: Vec<&str> = run.split('/').collect();
     let &[seed, words, now, ref struck @ ..] = &parts[..] else {
@@ -63,7 +65,7 @@ pub fn read_address(address: &str) -> Option<Linked> {
     })
 }
 
-/// Writes a run: the position of its seed among those of the scene, and its clicks.
+/// Encodes a run: the index of its seed among those of the scene, and its clicks.
 pub fn write(seed: usize, clicks: &[Click]) -> String {
     let words: Vec<String> = clicks.iter().map(word).collect();
     format!("{seed}/{}", words.join("."))
@@ -75,7 +77,7 @@ fn word(click: &Click) -> String {
     format!("{}{letter}{}", click.at, numbers.join("-"))
 }
 
-/// The letter and the numbers of a click.
+/// Returns the letter and the numbers that stand for a click.
 fn written(act: Act) -> (char, Vec<u32>) {
     let id = |actor: ActorId| u32::from(actor.0);
     let of = |position: usize| u32::try_from(position).expect("a protocol has fewer rules");
@@ -91,7 +93,7 @@ fn written(act: Act) -> (char, Vec<u32>) {
     }
 }
 
-/// The click with this letter and these numbers, if there is one.
+/// Returns the click that a letter and its numbers stand for, if there is one.
 fn read_act(letter: char, numbers: &[u32]) -> Option<Act> {
     Some(match (letter, numbers) {
         ('a', &[who]) => Act::Act(actor(who)?),
@@ -119,7 +121,7 @@ fn choice(rule: u32, nth: u32) -> Option<Choice> {
     })
 }
 
-/// The fault with this letter, which may happen to an actor or to a message.
+/// Looks up a fault by its letter and by whether it happens to an actor or to a message.
 fn fault(letter: char, target: Target) -> Option<Fault> {
     let row = FAULTS
         .iter()
@@ -127,7 +129,7 @@ fn fault(letter: char, target: Target) -> Option<Fault> {
     Some(row.fault)
 }
 
-/// The run that [`write()`] wrote. `None` if the text is damaged.
+/// Decodes the result of `encode_run`. Returns `None` if the text is damaged.
 pub fn read(text: &str) -> Option<(usize, Vec<Click>)> {
     let (seed, words) = text.split_once('/')?;
     let words = words.split('.').filter(|word| !word.is_empty());
@@ -144,7 +146,7 @@ pub fn is_allowed(play: &Play, click: &Click) -> bool {
         }
 }
 
-/// The same for a story, in which every fault may happen.
+/// Whether a story of the scene could make this click. Stories may use every fault.
 pub fn is_possible(play: &Play, click: &Click) -> bool {
     let is_there = |actor: ActorId| actor.0 < play.cluster.size();
     let is_of_service = |actor: ActorId| is_there(actor) && !World::is_outside(play.rules(), actor);

@@ -1,7 +1,8 @@
-//! Turns `scenes.toml` into scenes: the cast, who has crashed, who is highlighted, what actors hold
-//! and say, and what they play: the protocol, the world in which the slide opens, and its demo.
+//! Turns `scenes.toml` into scenes. A [`Scene`] is the picture of a slide: the cast, and what its
+//! actors hold and say. If it has a protocol, its [`Play`] has the opening state and the story.
 //!
-//! Contains nothing about SVG or HTML. Mistakes in a scene become diagnostics, never panics.
+//! [`schema`] lists the keys. Nothing here knows about SVG or HTML. Invalid scenes become
+//! diagnostics, never panics.
 
 pub mod answer;
 pub mod cast;
@@ -44,7 +45,8 @@ use crate::words::Words;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// Turns a sentence into HTML, and into its text if that differs from the one without markup.
+/// A callback that renders a sentence of Markdown. It returns the HTML, and the plain text if that
+/// is more than the source without its markup, as after a translation.
 pub type ToHtml<'a> = dyn FnMut(&Placed<String>) -> (String, Option<String>) + 'a;
 
 /// A picture of a cluster.
@@ -52,50 +54,51 @@ pub type ToHtml<'a> = dyn FnMut(&Placed<String>) -> (String, Option<String>) + '
 pub struct Scene {
     /// The name after `scene.` in `scenes.toml`.
     pub name: String,
-    /// Where it begins in the file.
+    /// The span of that name.
     pub place: Place,
-    /// The states of the slides that it lists. Other slides may name it.
+    /// The states of the slides in its key `slides`. Other slides may name it in their column
+    /// `scene`.
     pub slides: Vec<Placed<u32>>,
     /// The cast, by role, in the direction of the messages.
     pub cast: Cast,
     /// The actors that have crashed.
     pub dead: BTreeSet<Actor>,
-    /// The actors whose channels are cut.
+    /// The actors that are cut off from the network.
     pub isolated: BTreeSet<Actor>,
     /// The highlighted actors; if there are any, all others are dimmed.
     pub lit: BTreeSet<Actor>,
     /// The registers of each actor, in the order in which they are shown.
     pub registers: BTreeMap<Actor, Vec<ShownRegister>>,
-    /// What actors say, in a bubble.
+    /// The speech bubbles of actors.
     pub says: BTreeMap<Actor, String>,
-    /// The roles in one box, and the title of the box.
+    /// The box around some roles.
     pub cluster: Option<ClusterBox>,
     /// The pairs of actors between which messages travel, each in the order of the cast.
     pub connections: BTreeSet<(Actor, Actor)>,
-    /// The connections on which no message gets through.
+    /// The connections that a partition or an isolation blocks.
     pub cut: BTreeSet<(Actor, Actor)>,
-    /// Whether the author has chosen the connections, and not the protocol.
+    /// Whether the connections come from the key `channels` instead of the protocol.
     pub are_connections_chosen: bool,
     /// The author's own description, for readers who cannot see the picture.
     pub description: Option<String>,
-    /// The longest text that a message shows between two roles, which are in the order of the cast.
-    /// Empty if no message travels in the picture.
+    /// The longest message label between each pair of roles, as indices in the cast with the lower
+    /// one first. Empty if no message travels in the picture.
     pub widest_messages: BTreeMap<(usize, usize), String>,
     /// The roles whose actors send messages to themselves.
     pub soliloquists: BTreeSet<usize>,
-    /// If the picture has a line for each actor, along which time runs: what the lines show.
+    /// The sequence diagram, if the scene has `picture = "lines"`.
     pub history: Option<History>,
-    /// What it shows if it stands still.
+    /// The parts that only a still picture has.
     pub still: Still,
-    /// What it plays, if it is more than a picture.
+    /// Its protocol and story. `None` for a still picture.
     pub play: Option<Play>,
     /// The words of its page, in the deck's language.
     pub words: Arc<Words>,
 }
 
 impl Scene {
-    /// Puts the words of a picture that stands still into another language. Those of one that plays
-    /// are in its protocol.
+    /// Translates the texts in the picture. The registers of a scene that plays are left alone,
+    /// because they are translated with its protocol.
     pub fn translate(&mut self, translated: &dyn Fn(&str) -> String) {
         let titles = self.cluster.iter_mut().map(|cluster| &mut cluster.title);
         let texts = titles
@@ -122,8 +125,8 @@ impl Scene {
         }
     }
 
-    /// Adds the HTML of everything that its author says while it plays. `about` has what each
-    /// protocol says to readers.
+    /// Renders the Markdown of the story, the answers and the controls. `introductions` has the
+    /// HTML that each protocol addresses to readers, by the name of the protocol.
     pub fn typeset(&mut self, about: &BTreeMap<&str, String>, html: &mut ToHtml<'_>) {
         let Some(play) = &mut self.play else {
             return;
@@ -148,14 +151,14 @@ impl Scene {
     }
 }
 
-/// A named value that an actor holds.
+/// A register as a picture displays it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ShownRegister {
-    /// What the picture calls it.
+    /// Its label in the picture.
     pub name: String,
     /// Its value as text; `none` if it is empty.
     pub value: String,
-    /// The same for tests and scripts: a set is written as the numbers of its actors.
+    /// Its value for tests and scripts, in which a set is written as the numbers of its actors.
     pub raw: String,
     /// Its name in the protocol, or its name in the picture if there is no protocol.
     pub register: String,
@@ -163,10 +166,10 @@ pub struct ShownRegister {
     pub form: ValueForm,
 }
 
-/// How a picture shows the value of a register, and the most room that this takes.
+/// The way in which a picture displays the value of a register, with the space reserved for it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ValueForm {
-    /// As text, with the longest text that it must have room for.
+    /// Text. The string is the longest value that has to fit.
     Text(String),
     /// A list as a row of cells.
     Cells {
@@ -181,7 +184,7 @@ pub enum ValueForm {
     Dots {
         /// Whether each of them is in the set.
         members: Vec<bool>,
-        /// Whether the protocol asks for a majority of them.
+        /// Whether the protocol compares their count with a majority.
         asks_majority: bool,
     },
 }
@@ -191,6 +194,6 @@ pub enum ValueForm {
 pub struct ClusterBox {
     /// The title of the box.
     pub title: String,
-    /// The positions of the roles in the cast.
+    /// The indices of the roles in the cast.
     pub roles: BTreeSet<usize>,
 }

@@ -1,10 +1,9 @@
-//! Handles the numbers that readers of a scene may change: how many actors a role has, and the
-//! limits of the protocol.
+//! Turns the key `numbers` into variants of a scene with other sizes of roles and other limits.
 //!
-//! Each combination of them leads to another scene. It is read from the same table, with these
-//! numbers and without the story, whose sentences could be false. Its demo is a run that breaks a
-//! claim, if a search finds one. The page of the scene contains all of these, and
-//! `web/player/simulation/strike.js` reads them.
+//! Each combination of numbers is a scene of its own. It is built from the same keys, but without
+//! the story, whose sentences could be false. Its demo is a run that breaks a claim, if a search
+//! finds one. The page of the scene contains all variants, and `web/player/simulation/strike.js`
+//! reads them.
 
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::suggest;
@@ -20,7 +19,7 @@ const COMBINATIONS_MAX: usize = 30;
 /// A value for each number that readers may change.
 pub type Combination = Vec<(Placed<String>, u32)>;
 
-/// Reads the numbers that readers may change. Mistakes go to `reader`.
+/// Resolves the numbers that readers may change. Errors go to `reader`.
 pub(super) fn read(raw: &RawScene, play: &Play, cast: &Cast, reader: &Reader) -> Vec<Number> {
     let numbers: Vec<Number> = raw
         .numbers
@@ -40,7 +39,7 @@ pub(super) fn read(raw: &RawScene, play: &Play, cast: &Cast, reader: &Reader) ->
     numbers
 }
 
-/// Reads a number, and the values from which readers choose.
+/// Resolves one entry of `numbers` to a role or a limit.
 fn number(
     name: &Placed<String>,
     values: &[Placed<u32>],
@@ -97,8 +96,8 @@ fn number(
     })
 }
 
-/// Returns a scene with each combination of its numbers. `read` reads it again with one of them. If
-/// that is not possible, it is a mistake, which goes to `reader`.
+/// Builds a variant of the scene for each combination of its numbers. The first one that cannot be
+/// built is reported to `reader`.
 pub(super) fn turned(
     scene: &Scene,
     read: impl Fn(&Combination, &Reader) -> Option<Scene>,
@@ -126,7 +125,7 @@ pub(super) fn turned(
                 .iter()
                 .map(|(_, value)| value.to_string())
                 .collect();
-            // No line has such a label, because of the capital letter.
+            // The capital letter keeps this apart from the labels of lines. Links store it.
             variant.changed = Some(format!("N{}", values.join("-")));
             variant.faults = play.faults;
 
@@ -143,7 +142,7 @@ pub(super) fn turned(
     turned
 }
 
-/// All combinations of these numbers. None if there are no numbers.
+/// Returns the Cartesian product of the values of these numbers; empty if there are no numbers.
 fn combinations(numbers: &[Number]) -> Vec<Combination> {
     let mut all = vec![Vec::new()];
     for Number { name, values, .. } in numbers {

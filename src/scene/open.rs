@@ -1,5 +1,5 @@
-//! Turns what a scene says about its protocol into what it plays: the cast, the world in which the
-//! slide opens, the seeds, and the story.
+//! Resolves the keys of a scene against its protocol, and turns them into a [`Play`]: the cast, the
+//! world in which the slide opens, the seeds, and the story.
 
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
@@ -30,14 +30,14 @@ use crate::table::keyed::Placed;
 use crate::words::Words;
 use std::sync::Arc;
 
-/// What scenes are read with.
+/// The parts of a deck that its scenes depend on.
 #[derive(Clone, Copy)]
 pub(super) struct DeckContext<'a> {
     /// The deck's protocols.
     pub protocols: &'a Protocols,
     /// The words of its language.
     pub words: &'a Arc<Words>,
-    /// The names that it gives to roles.
+    /// The display names that it gives to roles.
     pub called: &'a RoleNames,
 }
 
@@ -184,8 +184,8 @@ impl PlayResolver<'_> {
         Some((program, lacking))
     }
 
-    /// Returns the cast in the order of the program. It is an error if the protocol lacks one of its roles, or
-    /// if the cast lacks a role that receives messages.
+    /// Returns the cast in the order of the program. It is an error if the protocol lacks one of
+    /// its roles, or if the cast lacks a role that receives messages.
     fn resolve_cluster(self, program: &Program) -> Option<Cluster> {
         let PlayResolver {
             raw, cast, reader, ..
@@ -262,7 +262,7 @@ impl PlayResolver<'_> {
             .map_err(|fault| reader.report(mistakes::fault(rules.program, &fault, place)))
             .ok()?;
 
-        // Both are read before one of them fails, so that all mistakes are reported.
+        // Both are parsed before either fails, so that all errors are reported.
         let start = read(&raw.start, rules, reader);
         let demo = read(&raw.demo, rules, reader);
         let (start, demo) = (start?, demo?);
@@ -288,7 +288,7 @@ impl PlayResolver<'_> {
     }
 }
 
-/// A run of which nothing has been told yet.
+/// Returns a story without beats, which stays at the opening.
 fn untold(run: Timeline) -> Story {
     Story {
         beats: Vec::new(),
@@ -303,7 +303,8 @@ fn named(labels: &[Placed<String>]) -> Vec<String> {
     labels.iter().map(|label| label.value.clone()).collect()
 }
 
-/// The protocol as readers play it
+/// Removes the queues if readers deliver the messages, because these are then handled as they
+/// arrive.
 fn at_once(program: Arc<Program>, drive: Drive) -> Arc<Program> {
     if drive.is_network() {
         Arc::new(ablation::without_queues(&program))
@@ -312,20 +313,20 @@ fn at_once(program: Arc<Program>, drive: Drive) -> Arc<Program> {
     }
 }
 
-/// What has happened when a slide opens, and the clicks of its demo.
+/// The clicks before a slide opens, the run that they make, and the clicks of the demo.
 struct Opening {
     start: Vec<Click>,
     demo: Vec<(WrittenClick, Place)>,
     run: Timeline,
 }
 
-/// The protocol of a scene with all lines that readers may put in.
+/// Returns the protocol of a scene with all lines that readers may put in.
 fn put_in(play: &Play) -> Arc<Program> {
     if !play.switchable().any(|label| play.lacks(label)) {
         return play.program.clone();
     }
 
-    // The scene goes without other lines, too, and nobody can put those in.
+    // Omitted lines that have no switch stay omitted.
     let mut lacking = Vec::new();
     for label in play.whole.labels.iter().filter(|label| play.lacks(label)) {
         if !play.switchable().any(|switched| switched == label) {
@@ -335,8 +336,8 @@ fn put_in(play: &Play) -> Arc<Program> {
     Arc::new(ablation::without(&play.whole, &lacking))
 }
 
-/// Reads clicks, with their places. It reads all of them before it fails, so that all mistakes are
-/// reported.
+/// Parses clicks, and keeps their spans. It parses all of them before it fails, so that all errors
+/// are reported.
 fn read(
     clicks: &[Placed<String>],
     rules: Rules<'_>,
@@ -384,7 +385,7 @@ fn report_isolated(
     }
 }
 
-/// The number in the run of an actor of the cast.
+/// Converts an actor of the cast to its id in a run.
 fn id(rules: Rules<'_>, cast: &Cast, actor: Actor) -> Option<ActorId> {
     let role = rules.program.role(cast.role_name(actor))?;
     rules.cluster.actor(role, i32::from(actor.number))

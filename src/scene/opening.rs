@@ -1,5 +1,5 @@
-//! Turns the world in which a scene opens into its picture, with room for everything that readers
-//! may see later.
+//! Turns the world in which a scene opens into its picture, and reserves space for everything that
+//! readers may see later.
 
 use crate::diagnostic::Place;
 use crate::diagnostic::reader::Reader;
@@ -19,8 +19,8 @@ use rustc_hash::FxHashSet;
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
 
-/// Adds the opening picture to the scene: registers, and actors that have crashed or are cut off.
-/// Call [`Scene::make_room`] before drawing it.
+/// Adds a play and its opening state to a scene: the registers, and the actors that have crashed or
+/// are cut off. Space has to be reserved before the scene is drawn.
 pub fn open(scene: &mut Scene, play: Play, place: &Place, reader: &Reader) {
     if !scene.registers.is_empty() {
         let help = "remove `registers`; the quoted texts in the protocol say what is shown";
@@ -51,7 +51,7 @@ pub fn open(scene: &mut Scene, play: Play, place: &Place, reader: &Reader) {
 }
 
 impl Scene {
-    /// Makes room in its picture, and in those with other casts.
+    /// Reserves space in its picture, and in those of its variants with other casts.
     pub(super) fn make_room(&mut self) {
         make_room_in(self);
 
@@ -63,8 +63,8 @@ impl Scene {
         }
     }
 
-    /// Which of its combinations of numbers have a picture of their own: the first one with each
-    /// other cast.
+    /// Returns the indices of the number variants that need a picture of their own: the first one
+    /// with each other cast.
     pub fn other_casts(&self) -> Vec<usize> {
         let turned = self.play.as_ref().map_or(&[][..], |play| &play.turned);
         let is_new = |nth: &usize| {
@@ -75,9 +75,9 @@ impl Scene {
     }
 }
 
-/// Makes room for everything that readers may see: in the demo, with any seed, without the lines
-/// that they may strike out, and after clicks of their own. Also connects the actors between which
-/// messages travel, unless the author has chosen the connections.
+/// Reserves space for everything that readers may see: in the story, with any seed, with lines
+/// switched, and after clicks of their own. Also connects the actors between which messages travel,
+/// unless the author has chosen the connections.
 fn make_room_in(scene: &mut Scene) {
     let Some(play) = &scene.play else { return };
     let mut room = Room::default();
@@ -114,7 +114,7 @@ fn make_room_in(scene: &mut Scene) {
     room.give(scene);
 }
 
-/// Everything on which random runs and their pictures depend.
+/// The key of the cache: everything on which random runs and their pictures depend.
 #[derive(PartialEq)]
 struct Explored {
     cluster: Cluster,
@@ -126,15 +126,15 @@ struct Explored {
     program: Arc<Program>,
 }
 
-/// The rooms that have been found, the latest last. A scene asks for its room again after searches,
+/// The results of random runs, oldest first. A scene reserves its space again after searches,
 /// several slides show the same cast, and `synod watch` builds the same scenes after each change.
 static KNOWN: Mutex<VecDeque<(Explored, Arc<Room>)>> = Mutex::new(VecDeque::new());
-/// The maximum number of rooms to remember.
+/// The maximum number of entries in the cache.
 const KNOWN_MAX: usize = 1_000;
 
-/// The room for everything that readers may come to see, on this slide or on those before and after
-/// it. If several slides show one run step by step, each from where the previous one ended, they
-/// make room for the same values, so that no actor moves between them.
+/// Returns the space that random runs need. They begin in the first state of the protocol, not at
+/// the opening, so slides that show one run step by step reserve the same space, and no actor moves
+/// between them.
 fn explored(play: &Play, cast: &Cast) -> Arc<Room> {
     let explored = Explored {
         cluster: play.cluster.clone(),
@@ -149,6 +149,7 @@ fn explored(play: &Play, cast: &Cast) -> Arc<Room> {
     if let Some((_, room)) = known.iter().find(|(it, _)| *it == explored) {
         return room.clone();
     }
+    // The lock is not held during the runs, which are slow.
     drop(known);
 
     let room = Arc::new(explore(play, cast));
@@ -160,7 +161,7 @@ fn explored(play: &Play, cast: &Cast) -> Arc<Room> {
     room
 }
 
-/// Has room for everything that is seen in random runs.
+/// Returns the space for everything that is seen in random runs.
 fn explore(play: &Play, cast: &Cast) -> Room {
     let mut room = Room::default();
     let mut reader = Observer::new(play, cast);
@@ -171,18 +172,18 @@ fn explore(play: &Play, cast: &Cast) -> Room {
     room
 }
 
-/// Watches runs from their opening on.
+/// Watches the worlds of runs, and reserves space for each new value and message.
 struct Observer<'a> {
     play: &'a Play,
-    /// Who each actor is in the picture, and everything that it has been seen to hold. Most of that
-    /// comes again and again.
+    /// Each actor in the cast of the picture, and the register values that it has had. Most of them
+    /// recur, and are formatted only once.
     actors: Vec<(Option<Actor>, FxHashSet<Registers>)>,
-    /// The first message of this run that has not been looked at.
+    /// The first message of this run that has not been observed.
     next: EnvelopeId,
 }
 
 impl<'a> Observer<'a> {
-    /// An observer who has seen nothing yet.
+    /// Returns an observer that has seen nothing yet.
     fn new(play: &'a Play, cast: &Cast) -> Observer<'a> {
         let actors = play.cluster.actors();
         let actors = actors.map(|id| (play.actor(cast, id), FxHashSet::default()));
@@ -193,7 +194,7 @@ impl<'a> Observer<'a> {
         }
     }
 
-    /// Makes room for what is new since the last look.
+    /// Reserves space for the values and messages that are new in this world.
     fn look(&mut self, world: &World, room: &mut Room) {
         let play = self.play;
         for (id, (actor, held)) in play.cluster.actors().zip(&mut self.actors) {

@@ -22,17 +22,17 @@ use crate::words::{Words, capitalized};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// All protocols of a deck, by name. A protocol with mistakes is `None`.
+/// All protocols of a deck, by name. A protocol with errors is `None`.
 pub type Protocols = BTreeMap<String, Option<Arc<Program>>>;
 
-/// What a scene plays.
+/// The part of a scene that can be played: a protocol with a cast, an opening state and a story.
 #[derive(Debug)]
 pub struct Play {
     /// The name of the protocol.
     pub protocol: String,
-    /// Where the scene names it.
+    /// The span of that name in the scene.
     pub place: Place,
-    /// What the protocol says to its readers, as HTML.
+    /// The introduction that the protocol addresses to readers, as HTML.
     pub about: String,
     /// The words of its page, in the deck's language.
     pub words: Arc<Words>,
@@ -44,16 +44,17 @@ pub struct Play {
     pub without: Vec<String>,
     /// The labels of the lines that are `off` in the protocol and that the scene puts in.
     pub with: Vec<String>,
-    /// What a reader has changed, if this is a variant of another scene: the label of a line, or
-    /// [the numbers](crate::scene::numbers).
+    /// If this is a variant of another scene, its label in links: the label of the switched line,
+    /// or `N` followed by the chosen numbers.
     pub changed: Option<String>,
-    /// The labels of the lines that the scene changes and that readers may change back.
+    /// The labels in `without` and `with` that readers may switch back. That restores the protocol,
+    /// so they need no variant.
     pub returnable: Vec<String>,
-    /// The protocol with all lines that readers may put in.
+    /// The protocol that the page gets: with all lines that readers may put in.
     pub switched: Arc<Program>,
     /// The cast.
     pub cluster: Cluster,
-    /// What makes actors act.
+    /// Whether actors act on clicks or by themselves, and who delivers messages.
     pub drive: Drive,
     /// The faults that readers may cause.
     pub faults: FaultSet,
@@ -65,11 +66,11 @@ pub struct Play {
     pub opening: World,
     /// The timing of each run; "another run" goes through these in turn.
     pub timings: Vec<Timing>,
-    /// What a search is to find, and then becomes the story or its end.
+    /// The run to search for. It becomes the story or its end, unless it is a dare.
     pub find: Option<Find>,
-    /// The steps of each beat that the author tells before the run that a search is to find.
+    /// If a `find` continues the author's story: the steps of each beat of that story.
     pub told: Vec<Vec<Step>>,
-    /// How much is searched.
+    /// The bounds of its searches.
     pub budget: SearchBudget,
     /// The word before the outcomes of runs, if they are to be listed.
     pub endings: Option<String>,
@@ -79,50 +80,50 @@ pub struct Play {
     pub controls: Controls,
     /// The story of the slide: the author's, a demo, or a run that a search has found.
     pub story: Story,
-    /// What searches have found out. Empty before them.
+    /// The results of searches. Empty until they have run.
     pub findings: Findings,
-    /// The same scene with one more line changed, for each line that readers may strike out or, if
-    /// it is `off`, put in.
+    /// A variant for each line that readers may strike out or, if it is `off`, put in.
     pub switches: Vec<Play>,
-    /// The numbers that readers may change …
+    /// The numbers that readers may change.
     pub numbers: Vec<Number>,
-    /// … and the same scene with each combination of them, which may have another picture.
+    /// A variant for each combination of these numbers. It is a whole scene, because another cast
+    /// has another picture.
     pub turned: Vec<Scene>,
 }
 
 /// A number that readers may change: how many actors a role has, or a limit of the protocol.
 #[derive(Clone, Debug)]
 pub struct Number {
-    /// The role or the limit, and where the scene names it here.
+    /// The name of the role or the limit in the key `numbers`.
     pub name: Placed<String>,
-    /// What readers call it.
+    /// Its label for readers.
     pub shown: String,
-    /// The values from which they choose.
+    /// The values from which they choose, in ascending order.
     pub values: Vec<u32>,
-    /// The one with which the slide opens.
+    /// The value with which the slide opens.
     pub now: u32,
 }
 
-/// What searches have found out about everything that readers can do.
+/// The results of searching everything that readers can do.
 #[derive(Debug, Default)]
 pub struct Findings {
     /// How runs end, and how often.
     pub outcomes: BTreeMap<String, u64>,
-    /// A run for some of these outcomes, as written by [`crate::scene::link`].
+    /// A run for some of these outcomes, encoded as in links.
     pub endings: BTreeMap<String, String>,
-    /// If readers are dared to do something: how that can be done.
+    /// The solution of the dare, if the scene has one.
     pub dare: Option<Dare>,
-    /// In a variant: what is broken after the change, in words, or how much was searched in vain …
+    /// In a variant: a phrase that names the broken claim, or says how much was searched without
+    /// breaking one.
     pub broken: String,
-    /// … and whether nothing is.
+    /// In a variant: whether no claim is broken.
     pub holds: bool,
-    /// Whether that is an invariant of states. Then steps are no longer judged.
+    /// Whether the broken claim is an invariant of states. Then claims about steps are not judged.
     pub is_of_states: bool,
 }
 
 impl Findings {
-    /// What is broken after a change, or how much was searched in vain, as a sentence with a sign.
-    /// Empty before the search.
+    /// Returns the summary as a sentence with a tick or a cross. Empty until the search has run.
     pub fn sentence(&self) -> String {
         let sign = if self.holds { "✓" } else { "✕" };
         if self.broken.is_empty() {
@@ -132,19 +133,19 @@ impl Findings {
     }
 }
 
-/// What the search for a shortest run has found.
+/// The result of the search for a shortest solution of a dare.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Dare {
     /// A shortest run, one click for each move. `None` if no run does it.
     pub run: Option<Vec<Click>>,
     /// The number of states that were tried.
     pub states: u64,
-    /// Whether these are all.
+    /// Whether the search has tried all states.
     pub complete: bool,
 }
 
 impl Play {
-    /// Whether it plays its protocol as that is meant: no line is left out, and none is put in.
+    /// Whether the protocol is unmodified: no line is left out, and none is put in.
     pub fn is_whole(&self) -> bool {
         self.without.is_empty() && self.with.is_empty()
     }
@@ -154,13 +155,14 @@ impl Play {
         self.without.contains(label) || self.is_off(label) && !self.with.contains(label)
     }
 
-    /// Whether the protocol has the lines with this label only in some scenes.
+    /// Whether the protocol marks this label as `off`, so that only scenes `with` it have its
+    /// lines.
     pub fn is_off(&self, label: &str) -> bool {
         let id = self.whole.label(label);
         id.is_some_and(|id| self.whole.off.contains(&id))
     }
 
-    /// The protocol and the cast.
+    /// Returns the protocol together with the cast.
     pub fn rules(&self) -> Rules<'_> {
         Rules {
             program: &self.program,
@@ -168,7 +170,7 @@ impl Play {
         }
     }
 
-    /// What all runs with this timing have in common.
+    /// Returns the configuration of runs with one of the scene's timings.
     pub fn stage(&self, timing: usize) -> Stage<'_> {
         Stage {
             rules: self.rules(),
@@ -181,7 +183,7 @@ impl Play {
         }
     }
 
-    /// The world at the end of what the author tells before a search, or else at the opening.
+    /// Returns the world after the scripted steps, which is the opening if there are none.
     pub fn told_world(&self) -> World {
         let mut world = self.opening.clone();
         for step in self.told.iter().flatten() {
@@ -191,8 +193,8 @@ impl Play {
         world
     }
 
-    /// The world in which searches begin. An actor that is isolated there can be healed, so it is
-    /// connected here; searches take into account that its messages may get lost.
+    /// Returns the world in which searches begin. An actor that is isolated there can be healed, so
+    /// it is connected here; searches take into account that its messages may get lost.
     pub fn searched(&self) -> World {
         let mut world = self.told_world();
         for actor in &mut world.actors {
@@ -201,8 +203,8 @@ impl Play {
         world
     }
 
-    /// The judgments in the picture. Those that use `alive(a)` appear only if readers may crash
-    /// actors.
+    /// Returns the `judge` claims that the picture shows, each with its texts for true and for
+    /// false. Those that use `alive(a)` appear only if readers may crash actors.
     pub fn judges(&self) -> impl Iterator<Item = (&Claim, &str, &str)> {
         self.program.claims.iter().filter_map(|claim| {
             let ClaimKind::Judge { yes, no } = &claim.kind else {
@@ -218,7 +220,7 @@ impl Play {
         })
     }
 
-    /// The actor of a cast with this number in the run.
+    /// Converts the id of an actor in a run to the same actor in the cast of the picture.
     pub fn actor(&self, cast: &Cast, id: ActorId) -> Option<Actor> {
         let role = cast.role(&self.program.roles[self.cluster.role(id)].name)?;
         Some(Actor {
@@ -239,7 +241,7 @@ impl Play {
         beats.chain(answers).chain(controls)
     }
 
-    /// The labels of the lines that readers may strike out or put in.
+    /// Returns the labels of the lines that readers may strike out or put in.
     pub fn switchable(&self) -> impl Iterator<Item = &String> {
         let changed = self
             .switches
@@ -248,7 +250,7 @@ impl Play {
         changed.chain(&self.returnable)
     }
 
-    /// What all runs with this timing have in common, until a reader leaves the story of the slide.
+    /// Returns the configuration of a run that follows the story until the reader leaves it.
     pub fn told_stage(&self, timing: usize) -> Stage<'_> {
         Stage {
             told: Some(&self.story.times),

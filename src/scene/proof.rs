@@ -1,5 +1,5 @@
-//! Turns the story of a scene into text for its author: each sentence, with what really happens
-//! during it.
+//! Turns the story of a scene into a transcript for its author: each sentence, with what really
+//! happens during it.
 
 use crate::protocol::show;
 use crate::scene::lines::{self, Sentence};
@@ -10,8 +10,8 @@ use crate::simulation::world::{Envelope, World};
 use crate::story::record::{Phrase, Wording, phrase};
 use crate::story::sentences::sentence;
 
-/// Lists each sentence, what happens during it, and the messages in flight when it ends; then the
-/// answers for readers, with a sign at the right one.
+/// Lists each sentence, the events during it, and the messages in flight when it ends; then the
+/// answers, with a tick at the right one.
 pub fn read(play: &Play) -> String {
     let mut text = String::new();
     let mut world = play.opening.clone();
@@ -58,7 +58,7 @@ fn on_its_way(play: &Play, world: &World, envelope: &Envelope) -> String {
     format!("{says}, {from} to {to}{lost}")
 }
 
-/// Writes a first draft of a story for a scene that has none, with the sentences of the protocol.
+/// Returns the TOML for a first draft of a story, made of the sentences of the protocol.
 pub fn draft(play: &Play) -> String {
     let beats = play.story.beats.iter().enumerate().map(|(nth, beat)| {
         let phrases = play
@@ -67,8 +67,7 @@ pub fn draft(play: &Play) -> String {
             .iter()
             .filter_map(|event| phrase(play.rules(), event));
 
-        // What comes from outside happens at the beginning; the sentence is over when the rest has
-        // happened.
+        // Clicks and faults go into `do`, and everything that follows from them into `until`.
         let (does, until): (Vec<Phrase>, _) = phrases.partition(|phrase| phrase.is_asked);
         let texts = |phrases: Vec<Phrase>| phrases.into_iter().map(|phrase| phrase.text).collect();
         Sentence {

@@ -1,5 +1,4 @@
-//! Finds what readers of a scene may come to see, with runs that are clicked at random, but always
-//! in the same way.
+//! Plays runs with random but reproducible clicks, to find out what readers of a scene may see.
 
 use crate::protocol::evaluate::Computed;
 use crate::protocol::value::ActorId;
@@ -19,11 +18,12 @@ const CLICKS: usize = 60;
 /// The time between two clicks, in milliseconds.
 const PAUSE_MS: u32 = 300;
 
-/// Plays a random run, and calls `see` with the world before each click, if it has changed.
+/// Plays a random run, and calls `visit` with the world before each click, if it has changed.
 pub fn look_around(play: &Play, run: u32, mut see: impl FnMut(&World)) {
     let Ok(mut first) = World::first(play.rules()) else {
         return;
     };
+    // Nobody reads the sentences of these runs, so they are not formatted.
     first.is_silent = true;
 
     let timing = usize::try_from(run).unwrap_or(0) % play.timings.len();
@@ -57,13 +57,13 @@ pub fn look_around(play: &Play, run: u32, mut see: impl FnMut(&World)) {
     }
 }
 
-/// Somebody who clicks at random.
+/// A simulated reader who clicks at random.
 struct RandomReader<'a> {
     play: &'a Play,
     stage: Stage<'a>,
     chance: Stream,
-    /// What actors have offered since the last event. Many runs are over long before the last
-    /// click.
+    /// A cache of the clicks that actors have offered since the last event. Many runs are over long
+    /// before the last click.
     offers: BTreeMap<ActorId, Vec<Act>>,
 }
 
@@ -77,8 +77,9 @@ impl RandomReader<'_> {
         timeline.run(self.stage, Until::Time(now))
     }
 
-    /// Usually an actor acts or, where readers deliver messages, one of these arrives; now and then
-    /// an actor crashes or restarts. `None` if the actor can do nothing.
+    /// Draws the next click. Usually an actor acts or, where readers deliver messages, one of these
+    /// arrives; now and then an actor crashes or restarts. Returns `None` if the actor can do
+    /// nothing.
     fn click(&mut self, timeline: &Timeline) -> Computed<Option<Act>> {
         let Play {
             cluster, faults, ..
@@ -94,6 +95,7 @@ impl RandomReader<'_> {
         };
 
         let [may_crash, may_restart] = FAULTS.map(|fault| faults.has(fault));
+        // Of ten clicks, six deliver a message if one waits, and one is a crash.
         let act = match self.chance.below(10) {
             1..=6 if !waiting.is_empty() => {
                 let envelope = self.chance.one_of(&waiting).expect("there is one");
@@ -106,7 +108,7 @@ impl RandomReader<'_> {
         Ok(Some(act))
     }
 
-    /// One of the things that an actor offers.
+    /// Draws one of the clicks that an actor offers.
     fn offered(&mut self, timeline: &Timeline, actor: ActorId) -> Computed<Option<Act>> {
         let offers = match self.offers.entry(actor) {
             Entry::Occupied(known) => known.into_mut(),

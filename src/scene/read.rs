@@ -19,14 +19,14 @@ use crate::words::Words;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The maximum number of characters in a role, a register, a value, a bubble or the title of a box,
+/// The maximum number of characters in a name, a register, a value, a bubble or the title of a box,
 /// so that it fits the picture.
 const WORDS_MAX: usize = 32;
 /// The maximum number of registers that an actor shows.
 const REGISTERS_MAX: usize = 6;
 
-/// Reads all scenes, in the order in which they are written, for pages in the language of `words`,
-/// on which roles are `called` by these names. Mistakes go to `diagnostics`.
+/// Parses all scenes in source order, for pages in the language of `words`. Errors go to
+/// `diagnostics`.
 pub fn scenes(
     source: &Arc<Source>,
     protocols: &Protocols,
@@ -183,8 +183,8 @@ fn add_play(
     Some(())
 }
 
-/// Whether the picture of a scene has a line for each actor. Reports other pictures, and scenes
-/// that have no run to draw.
+/// Whether `picture` asks for a sequence diagram that can be drawn. Reports unknown pictures, and
+/// keys that conflict with one.
 fn lines(reader: &Reader, picture: &Placed<String>, scene: &Scene, raw: &RawScene) -> bool {
     if picture.value != "lines" {
         let help = "write \"lines\" for a line for each actor, along which time runs, or remove it";
@@ -224,7 +224,7 @@ fn lines(reader: &Reader, picture: &Placed<String>, scene: &Scene, raw: &RawScen
     false
 }
 
-/// The position of the scene that another one continues.
+/// Returns the index of the scene that `after` names, which must be a still picture.
 fn earlier(reader: &Reader, after: &Placed<String>, before: &[Scene]) -> Option<usize> {
     let at = before.iter().position(|scene| scene.name == after.value);
     let Some(at) = at else {
@@ -242,7 +242,7 @@ fn earlier(reader: &Reader, after: &Placed<String>, before: &[Scene]) -> Option<
     Some(at)
 }
 
-/// Lets a scene continue `earlier`, which is at position `at`.
+/// Lets a scene inherit from the one that it continues, and checks that the registers still fit.
 fn go_on(reader: &Reader, scene: &mut Scene, earlier: &Scene, at: usize, lists_dead: bool) {
     still::go_on(scene, earlier, at, lists_dead);
 
@@ -321,7 +321,7 @@ fn whole_cast(
     }
 }
 
-/// Reads the cast, whose roles are `called` by these names.
+/// Builds a cast, and checks the names and the sizes of its roles.
 fn cast_of(
     roles: &[(Placed<String>, u32)],
     span: &Place,
@@ -352,7 +352,7 @@ fn cast_of(
             reader.mistake(&role.place, message, help);
         }
 
-        // The scene is read with a number that fits, so that other mistakes are found, too.
+        // Continue with a valid size, so that other errors are found, too.
         let number = number.clamp(1, ACTORS_OF_A_ROLE_MAX.into()) as u8;
         cast.roles.push((role.value, number));
         places.push(role.place);
@@ -388,7 +388,7 @@ fn is_name(role: &str) -> bool {
     (1..=16).contains(&role.len()) && role.bytes().all(|byte| byte.is_ascii_lowercase())
 }
 
-/// Reads the names of actors and roles.
+/// Resolves the names of actors and roles in a cast, and reports unknown ones.
 #[derive(Clone, Copy)]
 struct Names<'a> {
     reader: &'a Reader,
@@ -417,7 +417,7 @@ impl Names<'_> {
         actors
     }
 
-    /// Suggests an actor for words that name one, and a role for words that name a role.
+    /// Suggests an actor for an unknown name that looks like one, and otherwise a role.
     fn remedy(self, words: &str) -> Help {
         let cast = self.cast;
         let actors: Vec<(String, String)> = cast
@@ -439,7 +439,8 @@ impl Names<'_> {
         suggest::named(words, &roles.collect::<Vec<_>>())
     }
 
-    /// Gives each actor what was written for its role, unless something was written for it alone.
+    /// Expands a table by role or actor into one by actor. An entry for an actor overrides that for
+    /// its role.
     fn by_actor<V, T: Clone>(
         self,
         entries: &[(Placed<String>, V)],
@@ -504,7 +505,7 @@ impl Names<'_> {
         }
     }
 
-    /// The messages on their way that `"client > server 2: pay 10"` describes.
+    /// Parses `"client > server 2: pay 10"` into a message for each sender and receiver.
     fn flights(self, message: &Placed<String>) -> Vec<Flight> {
         let parts = message.value.split_once(": ");
         let ends = parts.and_then(|(ends, label)| Some((ends.split_once(" > ")?, label)));
@@ -540,7 +541,7 @@ impl Names<'_> {
             .collect()
     }
 
-    /// How to write both ends of a connection, with the roles that there are.
+    /// Returns the help for an invalid channel, with examples from this cast.
     fn both_ends(self) -> String {
         let roles = &self.cast.roles;
         let (Some((first, _)), Some((last, count))) = (roles.first(), roles.last()) else {
@@ -552,10 +553,11 @@ impl Names<'_> {
         format!("write both ends: \"{first} {last}\" or \"{first} 1 {last} {number}\"")
     }
 
-    /// The connections that `"client server"` or `"client 1 server 2"` asks for.
+    /// Parses `"client server"` or `"client 1 server 2"` into connections.
     fn connections(self, channel: &Placed<String>) -> Vec<(Actor, Actor)> {
         let words: Vec<&str> = channel.value.split(' ').collect();
 
+        // A name has one word or two, so try every place at which the second could begin.
         for at in 1..words.len() {
             let from = self.cast.named(&words[..at].join(" "));
             let to = self.cast.named(&words[at..].join(" "));
@@ -576,7 +578,7 @@ impl Names<'_> {
     }
 }
 
-/// Reads the registers of an actor: each as a text, or as a name and its value.
+/// Parses the registers of an actor: each is a text with a name and a value, or a named value.
 fn registers_of(reader: &Reader, written: &NamedStrings) -> Vec<ShownRegister> {
     if let Some((_, extra)) = written.get(REGISTERS_MAX) {
         too_many_registers(reader, &extra.place);
@@ -620,6 +622,7 @@ fn too_many_registers(reader: &Reader, place: &Place) {
     reader.mistake(place, message, "show only those that matter on this slide");
 }
 
+/// Returns a text for the picture, and reports an error if it is too long or has several lines.
 fn words(reader: &Reader, written: &Placed<String>) -> String {
     let length = written.value.chars().count();
     if length > WORDS_MAX || written.value.chars().any(char::is_control) {

@@ -19,23 +19,23 @@ use std::sync::Arc;
 pub struct Stop {
     /// The time in the run, in milliseconds.
     pub at: u32,
-    /// How many clicks had been made. Without that, all clicks up to this time.
+    /// The number of clicks so far. By default, all clicks up to this time.
     #[serde(default)]
     pub clicks: Option<usize>,
     /// The sentence, in Markdown.
     pub say: String,
 }
 
-/// A run as a story.
+/// A run that has been turned into a story.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recording {
     /// Its sentences.
     pub story: Vec<Sentence>,
-    /// The lines without which the scene must play, if they are others than now.
+    /// The new `without` and `with`, if the author has switched lines during the run.
     pub changed: Option<ChangedLines>,
 }
 
-/// What a scene says about lines of its protocol.
+/// The values of the keys `without` and `with`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ChangedLines {
     /// The labels of the lines that it leaves out: `without`.
@@ -45,7 +45,7 @@ pub struct ChangedLines {
 }
 
 impl Recording {
-    /// The edits that put it into the file of its scene, in their order.
+    /// Returns the edits that write the recording into `scenes.toml`, in source order.
     ///
     /// # Errors
     ///
@@ -61,7 +61,7 @@ impl Recording {
     }
 }
 
-/// Writes the run of a scene as a story with a sentence for each stop. The stops are in order.
+/// Turns a run of a scene into a story with a sentence for each stop. The stops are in order.
 ///
 /// # Errors
 ///
@@ -75,7 +75,7 @@ pub fn record(
     let (program, changed) = program(play, run);
     let stage = stage(play, &program);
     let parts = parts(scene, play, stage, run, stops)?;
-    // A search goes on where the story ends. Without one, the story takes its place.
+    // A `find` continues an existing story. In a scene without one, the new story replaces it.
     let is_told = !lines::read(scene).is_empty();
     let goes_on = |find: &Find| is_told || find.is_dare;
     let wordings = record::record(stage, play.find.as_ref().is_some_and(goes_on), &parts)?;
@@ -92,11 +92,12 @@ pub fn record(
     })
 }
 
-/// What the protocol says about a run: a sentence for each moment up to where its reader is.
+/// Returns a stop for each moment of a run up to the reader's position, with the sentences of the
+/// protocol.
 ///
 /// # Errors
 ///
-/// If the run is none of this scene.
+/// If the run does not belong to this scene.
 pub fn sentences(play: &Play, run: &Linked) -> Result<Vec<Stop>, Unwritten> {
     let (program, _) = program(play, run);
     let stage = stage(play, &program);
@@ -129,7 +130,8 @@ fn stage<'p>(play: &'p Play, program: &'p Program) -> Stage<'p> {
     }
 }
 
-/// The protocol with the lines that the run has, and how a scene asks for these if it does not now.
+/// Returns the protocol with the lines that the run has, and the `without` and `with` that give a
+/// scene these lines if the run has switched any.
 fn program(play: &Play, run: &Linked) -> (Arc<Program>, Option<ChangedLines>) {
     let Some(struck) = &run.struck else {
         return (play.program.clone(), None);
@@ -158,8 +160,8 @@ fn lacks(play: &Play, struck: &[String], label: &String) -> bool {
     }
 }
 
-/// The run to which an address leads. It may also name a sentence of the story, or nothing: then
-/// that is the opening of the slide.
+/// Returns the run to which an address leads. An address may also name a sentence of the story;
+/// anything else leads to the opening of the slide.
 pub fn linked(play: &Play, address: &str) -> Linked {
     let opening = Linked {
         seed: 0,
@@ -172,6 +174,8 @@ pub fn linked(play: &Play, address: &str) -> Linked {
         return link::read_address(address).unwrap_or(opening);
     };
 
+    // A run that follows the story to its end is stored as leaving it after the latest possible
+    // time, as in `web/player/simulation/told.js`.
     let leaves = Click {
         at: RUN_MS_MAX + 1,
         act: Act::Leave(0),
@@ -185,17 +189,17 @@ pub fn linked(play: &Play, address: &str) -> Linked {
     }
 }
 
-/// The world that a reader of this run sees.
+/// Returns the world at the reader's position in a run.
 ///
 /// # Errors
 ///
-/// If the run is none of this scene.
+/// If the run does not belong to this scene.
 pub fn world(play: &Play, run: &Linked) -> Result<World, Unwritten> {
     let (program, _) = program(play, run);
     Ok(timeline(play, stage(play, &program), run, &run.clicks, run.now)?.world)
 }
 
-/// What happens in the run up to a time, after some of its clicks.
+/// Returns the events of a run with these clicks, up to `end_ms`.
 fn events(
     play: &Play,
     stage: Stage<'_>,
@@ -206,7 +210,7 @@ fn events(
     Ok(timeline(play, stage, run, clicks, end)?.events)
 }
 
-/// The run, played up to a time.
+/// Replays a run with these clicks, up to `end_ms`.
 fn timeline(
     play: &Play,
     stage: Stage<'_>,
@@ -219,7 +223,7 @@ fn timeline(
         return Err(failed("this run belongs to another scene".to_string()));
     }
 
-    // Labels of lines have small letters.
+    // The label of a variant with other numbers begins with `N`; labels of lines are in lower case.
     let mut struck = run.struck.iter().flatten();
     if struck.any(|label| label.starts_with('N')) {
         let why = "this run has other numbers than the scene; change them there first";
@@ -241,7 +245,7 @@ fn timeline(
     timeline.map_err(|fault| failed(fault.message))
 }
 
-/// What happens in the run up to each stop.
+/// Splits the events of a run at the stops.
 fn parts(
     scene: &Scene,
     play: &Play,

@@ -1,14 +1,14 @@
-//! Finds the most room that values and messages need in several pictures, so that nobody moves from
-//! one to the next.
+//! Collects the largest values and messages of several pictures, so that all of them reserve the
+//! same space and no actor moves from one to the next.
 
 use crate::scene::cast::Actor;
 use crate::scene::{Scene, ValueForm};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most room that anything has needed so far.
+/// The largest values and messages seen so far.
 #[derive(Default)]
 pub(super) struct Room {
-    /// By the role of the actor and the position on its card.
+    /// By the index of the actor's role and the index of the register on its card.
     registers: BTreeMap<(usize, usize), Widest>,
     widest_messages: BTreeMap<(usize, usize), String>,
     soliloquists: BTreeSet<usize>,
@@ -16,7 +16,7 @@ pub(super) struct Room {
     pub connections: BTreeSet<(Actor, Actor)>,
 }
 
-/// The most room that a register has needed, for each form of its value.
+/// The largest value that a register has had, for each form of display.
 #[derive(Default)]
 struct Widest {
     text: String,
@@ -25,7 +25,7 @@ struct Widest {
 }
 
 impl Room {
-    /// Has room for what an actor holds: values of these forms.
+    /// Reserves space for the registers of an actor.
     pub fn hold<'f>(&mut self, actor: Actor, forms: impl IntoIterator<Item = &'f ValueForm>) {
         for (nth, form) in forms.into_iter().enumerate() {
             let widest = self.registers.entry((actor.role, nth)).or_default();
@@ -39,7 +39,7 @@ impl Room {
         }
     }
 
-    /// Has room for a message. What an actor sends to itself appears next to it.
+    /// Reserves space for a message. One that an actor sends to itself appears next to it.
     pub fn carry(&mut self, from: Actor, to: Actor, label: &str) {
         if from == to {
             self.soliloquists.insert(from.role);
@@ -50,7 +50,7 @@ impl Room {
         longest(self.widest_messages.entry(roles).or_default(), label);
     }
 
-    /// Also has room for everything that `other` has room for.
+    /// Reserves everything that `other` has reserved.
     pub fn add(&mut self, other: &Room) {
         for (at, more) in &other.registers {
             let widest = self.registers.entry(*at).or_default();
@@ -65,7 +65,7 @@ impl Room {
         self.connections.extend(&other.connections);
     }
 
-    /// Gives a scene this room.
+    /// Widens the registers and messages of a scene to this space.
     pub fn give(&self, scene: &mut Scene) {
         for (actor, shown) in &mut scene.registers {
             for (nth, register) in shown.iter_mut().enumerate() {
@@ -88,7 +88,7 @@ impl Room {
     }
 }
 
-/// Keeps the longer text.
+/// Replaces `longest` if `text` has more characters.
 fn longest(known: &mut String, text: &str) {
     if text.chars().count() > known.chars().count() {
         *known = text.to_string();
@@ -96,7 +96,7 @@ fn longest(known: &mut String, text: &str) {
 }
 
 impl Widest {
-    /// Has room for this many cells, the widest of which holds this text.
+    /// Reserves space for `count` cells, the widest of which holds this text.
     fn cells(&mut self, count: usize, widest: &str) {
         self.cells = self.cells.max(count);
         longest(&mut self.cell, widest);

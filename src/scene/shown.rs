@@ -1,4 +1,4 @@
-//! Turns what actors hold and send into what a picture shows of it.
+//! Turns the registers and messages of a run into the labels that a picture displays.
 
 use crate::protocol::cluster::Cluster;
 use crate::protocol::evaluate::Message;
@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The maximum number of characters that a message shows in flight.
 const MESSAGE_MAX: usize = 28;
 
-/// The connections on which no message gets through in a world.
+/// Returns the connections on which no message gets through in a world.
 pub fn cut(
     cast: &Cast,
     connections: &BTreeSet<(Actor, Actor)>,
@@ -41,7 +41,7 @@ pub fn cut(
 }
 
 impl ValueForm {
-    /// Shows the value of `later`, in the same room.
+    /// Takes over the contents of `later`, and keeps the reserved space.
     pub fn show(&mut self, later: ValueForm) {
         match (self, later) {
             (ValueForm::Cells { items, .. }, ValueForm::Cells { items: later, .. }) => {
@@ -55,8 +55,8 @@ impl ValueForm {
     }
 }
 
-/// The text that the picture shows for a message: the one from the protocol, or else the name of
-/// the message and everything it carries.
+/// Returns the label of a message: the text from the protocol, or else the name of the message and
+/// its arguments.
 pub fn message(program: &Program, cluster: &Cluster, envelope: &Envelope) -> String {
     let Envelope { message, shown, .. } = envelope;
     let text = if shown.is_empty() {
@@ -71,7 +71,7 @@ pub fn message(program: &Program, cluster: &Cluster, envelope: &Envelope) -> Str
     }
 }
 
-/// The name of a message, and everything it carries.
+/// Returns the name of a message, followed by its arguments.
 fn spelt_out(program: &Program, cluster: &Cluster, message: &Message) -> String {
     let name = program.messages[message.name].replace('_', " ");
     let carried = message
@@ -91,7 +91,7 @@ fn spelt_out(program: &Program, cluster: &Cluster, message: &Message) -> String 
     }
 }
 
-/// The registers of an actor that the picture shows.
+/// Returns the registers of an actor that the picture displays.
 pub fn registers(play: &Play, world: &World, id: ActorId) -> Vec<ShownRegister> {
     let values = &world.actors[id].registers;
     self::values(play, world, id)
@@ -105,7 +105,7 @@ pub fn registers(play: &Play, world: &World, id: ActorId) -> Vec<ShownRegister> 
         .collect()
 }
 
-/// The registers of an actor that the picture shows, each with the text and the form of its value.
+/// Returns the displayed registers of an actor, each with the text and the form of its value.
 pub(super) fn values<'a>(
     play: &'a Play,
     world: &'a World,
@@ -129,7 +129,7 @@ pub(super) fn values<'a>(
         })
 }
 
-/// The form of a value that is more than text: a list, or a set of actors of one role.
+/// Returns the form of a value that is more than text: a list, or a set of actors of one role.
 fn form(
     play: &Play,
     role: RoleId,
@@ -140,7 +140,7 @@ fn form(
     let members = || channels::members(&play.program, role, register);
     match (value, how.value.as_slice()) {
         (Value::List(all), []) => {
-            // Several short names fit where one long name would.
+            // Initials keep the cells narrow.
             let items: Vec<String> = all
                 .iter()
                 .map(|item| match item {
@@ -179,7 +179,7 @@ fn form(
     }
 }
 
-/// A dot for each actor of a role.
+/// Returns a dot for each actor of a role. `member_bits` has a bit for each actor id in the set.
 fn dots(play: &Play, set: u64, role: RoleId, asks_majority: bool) -> ValueForm {
     let actors = play.cluster.of(role);
     ValueForm::Dots {
@@ -188,6 +188,7 @@ fn dots(play: &Play, set: u64, role: RoleId, asks_majority: bool) -> ValueForm {
     }
 }
 
+/// Returns the role if the expression is the set of all its actors.
 fn everyone(set: &Expr) -> Option<RoleId> {
     match set {
         Expr::Everyone(role) => Some(*role),

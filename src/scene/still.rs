@@ -1,5 +1,5 @@
-//! Lets a picture that stands still continue the one before: what it does not write stays as it
-//! was, what has changed stands out, and nobody moves from one picture to the next.
+//! Lets a still picture continue the one before: it inherits what it does not set, changed values
+//! are highlighted, and no actor moves from one picture to the next.
 
 use crate::scene::cast::Actor;
 use crate::scene::flight::Flight;
@@ -7,22 +7,21 @@ use crate::scene::room::Room;
 use crate::scene::{Scene, ShownRegister};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What only a picture that stands still can show.
+/// The parts of a scene that only a still picture has.
 #[derive(Debug, Default)]
 pub struct Still {
-    /// The position of the first picture of its series, if it continues another one.
+    /// The index of the first picture of its series, if it continues another one.
     pub begins: Option<usize>,
-    /// What readers see instead of the names of some actors.
+    /// The display names of single actors.
     pub names: BTreeMap<Actor, String>,
-    /// The messages on their way.
+    /// The messages in flight.
     pub flights: Vec<Flight>,
-    /// The registers that had another value in the picture before, by their position on the card.
+    /// The registers that had another value in the picture before, by their index on the card.
     pub changed: BTreeSet<(Actor, usize)>,
 }
 
-/// Lets a scene continue `earlier`, which is at position `at`. Messages, speech bubbles and
-/// highlights belong to one picture and do not stay. `dead` says whether the scene lists who has
-/// crashed.
+/// Lets a scene inherit from the picture that it continues. Messages, speech bubbles and highlights
+/// belong to one picture and are not inherited. Crashed actors are, unless the scene `lists_dead`.
 pub(super) fn go_on(scene: &mut Scene, earlier: &Scene, at: usize, lists_dead: bool) {
     scene.still.begins = Some(earlier.still.begins.unwrap_or(at));
     if !lists_dead {
@@ -51,8 +50,7 @@ pub(super) fn go_on(scene: &mut Scene, earlier: &Scene, at: usize, lists_dead: b
     }
 }
 
-/// Puts a register in the place of the one with the same name, or adds it. Returns its position if
-/// its value is new.
+/// Replaces the register with the same name, or adds one. Returns its index if its value is new.
 fn put(shown: &mut Vec<ShownRegister>, register: ShownRegister) -> Option<usize> {
     let Some(at) = shown.iter().position(|known| known.name == register.name) else {
         shown.push(register);
@@ -63,7 +61,7 @@ fn put(shown: &mut Vec<ShownRegister>, register: ShownRegister) -> Option<usize>
     is_new.then_some(at)
 }
 
-/// Gives all pictures of a series the same room, so that nobody moves from one to the next.
+/// Reserves the same space in all pictures of a series, so that no actor moves between them.
 pub(super) fn make_room(scenes: &mut [Scene]) {
     let mut rooms: BTreeMap<usize, Room> = BTreeMap::new();
     for (nth, scene) in scenes.iter().enumerate() {
@@ -90,7 +88,7 @@ pub(super) fn make_room(scenes: &mut [Scene]) {
     }
 }
 
-/// The position of the first picture of the series to which this one belongs.
+/// Returns the index of the first picture of the series to which a scene belongs.
 fn series(nth: usize, scene: &Scene) -> usize {
     scene.still.begins.unwrap_or(nth)
 }

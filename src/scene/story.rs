@@ -1,4 +1,5 @@
-//! Gives a scene its story: the author's, a demo, or a run that a search has found.
+//! Builds the story of a scene from the author's sentences, a demo, or a run that a search has
+//! found.
 
 use crate::diagnostic::Place;
 use crate::diagnostic::reader::Reader;
@@ -21,7 +22,7 @@ use crate::story::{Beats, WrittenBeat, beats, mistakes, reading_ms, sentences};
 /// The maximum number of messages that arrive after a run has shown that something is impossible.
 const ARRIVALS_MAX: usize = 20;
 
-/// The error if a move, whose position does not matter, cannot be played.
+/// Returns the error for a move that cannot be replayed. Its index is of no use to authors.
 fn cannot(_: usize) -> RuntimeError {
     RuntimeError {
         message: "a move that does not fit".to_string(),
@@ -30,15 +31,14 @@ fn cannot(_: usize) -> RuntimeError {
 }
 
 impl Play {
-    /// Tells a run that a search has found, after what the author tells before it. If it shows that
-    /// something need not happen, `repeats_from` is the number of moves before those that repeat
-    /// for ever.
+    /// Appends a run that a search has found to the author's story. If the run ends in a loop,
+    /// `repeats_from` is the number of moves before that loop.
     ///
     /// # Errors
     ///
     /// If it cannot be played.
     pub fn follow_moves(&mut self, moves: &[Move], repeats_from: Option<usize>) -> Computed<()> {
-        // Searches begin with no actor isolated.
+        // Searches begin with no actor isolated, so the story first heals those that are.
         let begins = self.told_world();
         let mut steps = Vec::new();
         for (actor, state) in (0..).map(ActorId).zip(&begins.actors) {
@@ -66,7 +66,7 @@ impl Play {
             &steps,
         )?);
 
-        // What repeats has sentences of its own, and the first of them says so.
+        // The loop has beats of its own, and the first of them says that it repeats.
         let first = beats.len();
         let opening = world.clone();
         let steps = moves::replay(self.rules(), &mut world, again, self.drive).map_err(cannot)?;
@@ -99,8 +99,8 @@ impl Play {
         Ok(())
     }
 
-    /// If a run shows that something is no longer possible, and no message gets lost, lets those
-    /// arrive that are under way: readers see a deadlock best when nothing moves any more.
+    /// After a run that breaks a `possible` claim, delivers the messages in flight, unless the
+    /// protocol can lose them: readers see a deadlock best when nothing moves any more.
     fn let_arrive(&self, world: &mut World) -> Result<Vec<Step>, usize> {
         let find = self.find.as_ref();
         let kind = find.map(|find| &self.program.claims[find.claim].kind);
@@ -132,14 +132,13 @@ impl Play {
         Ok(steps)
     }
 
-    /// Ends the story with the verdict that something need not happen, because everything repeats
-    /// after this many events.
+    /// Ends the story with the verdict that an `eventually` claim is broken.
     fn show_missing(&mut self, claim: ClaimId, before: usize) {
         self.story.endless = verdict::endless(self, claim, before);
         self.story.verdict = self.story.endless.clone();
     }
 
-    /// Plays the author's story. `None` after mistakes, which go to `reader`.
+    /// Finds a run for the author's story. Returns `None` after errors, which go to `reader`.
     pub(super) fn follow_story(&mut self, story: &[WrittenBeat], reader: &Reader) -> Option<()> {
         let goes_on = self.find.is_some();
         let (beats, missing) = solve(story, self.stage(0), goes_on, reader)?;
@@ -153,7 +152,7 @@ impl Play {
             .ok()?;
 
         if let Some((claim, once)) = missing {
-            // A step without an effect is no event.
+            // Count events, not steps: a step without an effect is no event.
             let mut events = self
                 .story
                 .events()
@@ -184,8 +183,8 @@ impl Play {
         Some(())
     }
 
-    /// Plays a demo, with the sentences of the protocol. `None` after mistakes, which go to
-    /// `reader`.
+    /// Runs a demo, and narrates it with the sentences of the protocol. Returns `None` after
+    /// errors, which go to `reader`.
     pub(super) fn follow_demo(
         &mut self,
         demo: &[(WrittenClick, Place)],
@@ -202,7 +201,7 @@ impl Play {
             .ok()
     }
 
-    /// Turns these beats, each with its steps, into the story of the slide.
+    /// Makes these beats the story: schedules their steps, plays the run and judges it.
     fn take_beats(&mut self, beats: Beats) -> Computed<()> {
         let untold = beats.iter().map(|(beat, steps)| Untold {
             steps,

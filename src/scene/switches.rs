@@ -1,10 +1,9 @@
-//! Handles the lines of a protocol that only some scenes have, and those that readers of a scene
-//! may strike out or put in, to see what then goes wrong.
+//! Turns the keys `without`, `with` and `switches` into the lines that a scene lacks, and into
+//! variants for the lines that readers may strike out or put in.
 //!
-//! Each line of the second kind leads to another scene, with the same cast and faults, the protocol
-//! without the line (or, if it is `off`, with it), and as its demo a run that breaks a claim, if a
-//! search finds one. The page of the scene contains all of these, and
-//! `web/player/simulation/strike.js` reads them.
+//! A variant has the same cast and faults, the protocol without the line (or, if it is `off`, with
+//! it), and as its demo a run that breaks a claim, if a search finds one. The page of the scene
+//! contains all variants, and `web/player/simulation/strike.js` reads them.
 
 use crate::diagnostic::reader::Reader;
 use crate::diagnostic::suggest;
@@ -13,10 +12,9 @@ use crate::scene::play::Play;
 use crate::scene::schema::RawScene;
 use crate::table::keyed::Placed;
 
-/// Returns what readers may switch: the scene with one more line changed, for each line that they
-/// may strike out or put in; and the labels of the lines that the scene itself has changed. `open`
-/// opens a scene. Unknown labels, and lines without which the scene cannot be opened, go to
-/// `reader`.
+/// Returns a variant for each line that readers may switch, and the labels of those that need none
+/// because switching them restores the protocol. Unknown labels, and variants that cannot be built,
+/// are reported to `reader`.
 pub(super) fn of(
     raw: &RawScene,
     play: &Play,
@@ -43,7 +41,7 @@ pub(super) fn of(
     (variants.collect(), back.collect())
 }
 
-/// The scene with one more line changed.
+/// Builds the variant in which the lines with this label are switched.
 fn variant(
     raw: &RawScene,
     play: &Play,
@@ -67,21 +65,21 @@ fn variant(
         changed.push(label.clone());
     }
 
-    // Mistakes in the scene itself have been reported, so a mistake here is due to the changed
-    // line.
+    // The errors of the scene itself have been reported, so they go to a throwaway reader. A
+    // failure here is due to the switched line.
     let Some(mut variant) = open(&variant, &Reader::new(&reader.source)) else {
         let message = format!("this scene cannot start {lacks_it} `{}`", label.value);
         let help = "remove it from `switches`, or start the scene earlier";
         return reader.mistake(&label.place, message, help).none();
     };
 
-    // If a story lets readers undo something, they can undo it then, too.
+    // A story adds the faults that undo its own. The variant has no story, but offers the same.
     variant.faults = play.faults;
     variant.changed = Some(label.value.clone());
     Some(variant)
 }
 
-/// The labels that have switches, each once, and where they are asked for.
+/// Returns the valid labels in `switches`, each once.
 fn labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Placed<String>> {
     match &raw.switches.all {
         Some(place) => {
@@ -117,8 +115,8 @@ fn labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Placed<String>> {
     }
 }
 
-/// The labels of the lines that a scene lacks. Unknown labels go to `reader`, and so does
-/// advice about lines that the scene lacks or has anyway.
+/// Returns the labels of the lines that a scene lacks. Reports unknown labels, and warns about
+/// entries of `with` and `without` that change nothing.
 pub(super) fn lacking(
     program: &Program,
     protocol: &str,
@@ -160,7 +158,7 @@ pub(super) fn lacking(
     lacking
 }
 
-/// The label with this name. `None` if the protocol has none, which goes to `reader`.
+/// Looks up a label in the protocol, and reports an error if there is none.
 pub(super) fn label(
     program: &Program,
     protocol: &str,

@@ -28,23 +28,24 @@ use std::ops::Range;
 /// look at more are left to searches, unless the scene asks for them.
 const JUDGED_MAX: u64 = 5_000;
 
-/// The claims by which the runs of a scene are judged, by position, each with its [`heading`].
+/// The claims by which the runs of a scene are judged, each with the heading of its verdict.
 #[derive(Debug, Default)]
 pub struct JudgedBy {
-    /// Those about steps.
+    /// The claims about steps.
     pub steps: Vec<(String, ClaimId)>,
-    /// Invariants, or else the one claim that the scene asks for.
+    /// The claims about states: the invariants, or else the one claim that the scene asks for.
     pub claims: Vec<(String, ClaimId)>,
 }
 
 impl JudgedBy {
-    /// Adds a claim, unless it is about what happens later.
+    /// Adds a claim, unless it is about the future, which no single step or state decides.
     fn add(&mut self, play: &Play, id: ClaimId) {
         let (program, words) = (&play.program, &*play.words);
         let claim = &program.claims[id];
         match claim.kind {
             ClaimKind::Never(_) => {
-                // How a register has changed is a sentence of its own.
+                // The change of a register makes a whole sentence, which needs no heading before
+                // it.
                 let is_told = claim.register.is_some() && claim.say.is_empty();
                 let heading = if is_told {
                     "✕".to_string()
@@ -83,7 +84,7 @@ pub fn judged_by(play: &Play) -> JudgedBy {
     judged_by
 }
 
-/// The invariant that the story of a scene breaks on purpose. Others may break before it.
+/// Returns the invariant that the story breaks on purpose. Others may break before it.
 fn broken_in_story(play: &Play) -> Option<ClaimId> {
     let mut until = play.story.beats.iter().flat_map(|beat| &beat.until);
     until.find_map(|until| match until {
@@ -92,7 +93,7 @@ fn broken_in_story(play: &Play) -> Option<ClaimId> {
     })
 }
 
-/// A claim's name in a sentence: in quotation marks, because it may read like a sentence itself.
+/// Puts the name of a claim in quotation marks, because it may read like a sentence itself.
 pub fn called(words: &Words, name: &str) -> String {
     words.with("quoted", &[("name", &name.replace('_', " "))])
 }
@@ -125,7 +126,7 @@ pub fn never_broken(words: &Words, program: &Program, claim: &Claim) -> String {
     words.with("is_broken", &[("claim", &name)])
 }
 
-/// `✕ “Agreement” does not hold`, or only the sign if the claim has a sentence of its own.
+/// Returns `✕ “Agreement” does not hold`, or only the sign if the claim has a sentence of its own.
 ///
 /// A goal may be something bad that can happen, so it gets no tick.
 fn heading(words: &Words, claim: &Claim) -> String {
@@ -142,10 +143,12 @@ fn heading(words: &Words, claim: &Claim) -> String {
     capitalized(&format!("{sign} {what}"))
 }
 
-/// The verdict on the events of a run, from the world in which its scene opens. `None` if no claim
-/// is broken and no goal is reached.
+/// Judges the events of a run from the opening of its scene. Returns `None` if no claim is broken
+/// and no goal is reached.
 pub fn of(play: &Play, events: &[Event]) -> Option<RunVerdict> {
     let time = |events: &[Event], nth: usize| events.get(nth).map(|event| event.at);
+    // Replaying events cannot show that a run never ends. The verdict of the search is reused if
+    // this run has its decisive event at the same time as the story.
     if let Some(endless) = &play.story.endless
         && time(events, endless.event) == time(play.story.events(), endless.event)
     {
@@ -202,8 +205,8 @@ fn broken_step(
     })
 }
 
-/// Describes the first invariant that a world breaks, or the goal that it reaches, and says which
-/// of the two it is.
+/// Describes the first invariant that a world breaks, or the goal that it reaches. The flag is true
+/// for a goal.
 fn judged_state(play: &Play, asked: &JudgedBy, world: &World) -> Option<(String, bool)> {
     asked.claims.iter().find_map(|(heading, id)| {
         let claim = &play.program.claims[*id];
@@ -214,8 +217,8 @@ fn judged_state(play: &Play, asked: &JudgedBy, world: &World) -> Option<(String,
     })
 }
 
-/// The verdict on a run that ends without what must eventually happen, or that repeats everything
-/// for ever after its first events.
+/// Returns the verdict on a story that breaks an `eventually` claim: it ends without what must
+/// happen, or it repeats everything after its first `n_events_before_loop` events for ever.
 pub fn endless(play: &Play, claim: ClaimId, before: usize) -> Option<RunVerdict> {
     let events = play.story.events();
     let words = &play.words;
@@ -256,7 +259,7 @@ pub fn endless(play: &Play, claim: ClaimId, before: usize) -> Option<RunVerdict>
     })
 }
 
-/// The verdict on a run after which something is no longer possible.
+/// Returns the verdict on a story after which a `possible` claim is out of reach.
 pub fn stuck(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
     let events = play.story.events();
     let words = &play.words;
@@ -309,7 +312,7 @@ fn stepped(
 }
 
 /// Describes a step that broke a step invariant about a value, for the first members for which it
-/// did.
+/// did. `changes` has the value before and after the step for each combination of members.
 fn followed(
     play: &Play,
     heading: &str,
@@ -345,7 +348,7 @@ fn followed(
     })
 }
 
-/// Describes what holds in a world: with the sentence of the claim, or else with the values that
+/// Describes the verdict on a world: with the sentence of the claim, or else with the values that
 /// decide it.
 fn in_words(play: &Play, heading: &str, claim: &Claim, world: &World) -> String {
     let (said, found) = decided(play.rules(), claim, world);
@@ -367,12 +370,12 @@ fn in_words(play: &Play, heading: &str, claim: &Claim, world: &World) -> String 
     format!("{heading}: {}.", all.join(comma))
 }
 
-/// The sentence of a claim that is broken or reached in a world; empty if it has none.
+/// Returns the sentence of a claim that is broken or reached in a world; empty if it has none.
 pub fn said(rules: Rules<'_>, claim: &Claim, world: &World) -> String {
     decided(rules, claim, world).0
 }
 
-/// The sentence of a claim about what follows, with the members for which it fails.
+/// Returns the sentence of a claim about the future, for the members for which it fails.
 pub fn said_for(rules: Rules<'_>, claim: &Claim, world: &World, members: Vec<Value>) -> String {
     let seen = Observation::of(world, &claim.condition);
     let mut frame = Frame {
@@ -382,7 +385,7 @@ pub fn said_for(rules: Rules<'_>, claim: &Claim, world: &World, members: Vec<Val
     show::text_so_far(rules.program, rules.cluster, &claim.say, &mut frame)
 }
 
-/// The values that decide whether a claim holds in a world.
+/// Returns the registers that decide whether a claim holds in a world.
 pub fn decides(rules: Rules<'_>, claim: &Claim, world: &World) -> Vec<(ActorId, RegisterId)> {
     let mut registers = Vec::new();
     for (actor, all) in decided(rules, claim, world).1 {
@@ -395,7 +398,7 @@ pub fn decides(rules: Rules<'_>, claim: &Claim, world: &World) -> Vec<(ActorId, 
     registers
 }
 
-/// The sentence of a claim, and the values that decide it.
+/// Returns the sentence of a claim, and the values of each actor that decide it.
 fn decided(rules: Rules<'_>, claim: &Claim, world: &World) -> (String, Vec<(ActorId, Vec<Read>)>) {
     let Rules { program, cluster } = rules;
     let seen = Observation::of(world, &claim.condition);
@@ -412,7 +415,7 @@ fn decided(rules: Rules<'_>, claim: &Claim, world: &World) -> (String, Vec<(Acto
     (said, deciding.found)
 }
 
-/// `proposer 1 has phase elected and request 2`.
+/// Describes the values that were read of an actor: `proposer 1 has phase elected and request 2`.
 fn held(play: &Play, world: &World, actor: ActorId, read: &[Read]) -> String {
     let state = &world.actors[actor];
     let role = &play.program.roles[play.cluster.role(actor)];
@@ -430,7 +433,7 @@ fn held(play: &Play, world: &World, actor: ActorId, read: &[Read]) -> String {
     play.words.with("has", &[("who", &name), ("values", &all)])
 }
 
-/// Something that was read of an actor.
+/// A part of an actor's state that a claim has read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Read {
     Register(RegisterId),
@@ -467,7 +470,7 @@ impl Deciding<'_> {
                     self.note(actor, Read::Life);
                 }
             }
-            // If one side decides, the other does not matter.
+            // If one operand decides the result, the other does not matter.
             Expr::Binary(operator @ (Operator::And | Operator::Or), a, b) => {
                 let decided = Ok(*operator == Operator::Or);
                 if self.frame.truth(a) == decided {
@@ -500,7 +503,8 @@ impl Deciding<'_> {
         }
     }
 
-    /// Reads the first members that decide it, or all members if no single one does.
+    /// Collects the reads of the first members that decide a quantifier, or of all members if no
+    /// single choice does.
     fn each(&mut self, each: Each, locals: Range<usize>, all: &[Value], body: &Expr) {
         let decided = Ok(each == Each::Some);
         let takes_one = matches!(each, Each::All | Each::Some);
@@ -522,8 +526,8 @@ impl Deciding<'_> {
         }
     }
 
-    /// Whether `visit` returns `true` for any choice of these locals from `all`; it stops at the
-    /// first.
+    /// Binds the locals to each combination of `members` until `visit` returns `true`. Returns
+    /// whether it did; then the locals stay bound.
     fn any(
         &mut self,
         mut locals: Range<usize>,

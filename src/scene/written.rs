@@ -1,4 +1,5 @@
-//! What a scene says about what it plays, as written, and the functions that read its simple parts.
+//! Resolves the simple keys of a scene that plays: its drive, faults, seeds, limits and search
+//! budget, and the run to find.
 
 use crate::diagnostic::help::Help;
 use crate::diagnostic::reader::Reader;
@@ -16,6 +17,7 @@ use serde::Serialize;
 pub const SEEDS_MAX: usize = 9;
 
 /// The maximum number of kinds of messages in a protocol whose messages wait for readers.
+/// `Drive::Network` has one bit for each.
 const MESSAGES_MAX: usize = 64;
 
 /// The bounds of the searches of a scene.
@@ -24,10 +26,10 @@ const MESSAGES_MAX: usize = 64;
 /// stored format: changing them would invalidate every cached result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct SearchBudget {
-    /// The maximum number of states in a search of every order.
+    /// The maximum number of states in an exhaustive search.
     #[serde(rename = "states")]
     pub states: u32,
-    /// The number of random orders, if there are more states.
+    /// The number of random walks, if there are more states than that.
     #[serde(rename = "orders")]
     pub orders: u32,
 }
@@ -56,7 +58,7 @@ pub(super) fn warn_of_ignored(raw: &RawScene, program: &Program, reader: &Reader
     }
 }
 
-/// How much is searched.
+/// Returns the search budget, with defaults for what the scene does not set.
 pub(super) fn budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
     let mut budget = SearchBudget::default();
 
@@ -79,7 +81,7 @@ pub(super) fn budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
     budget
 }
 
-/// The limits of the protocol, unless the scene sets others.
+/// Returns the value of each limit of the protocol, with the scene's overrides.
 pub(super) fn limits(raw: &RawScene, program: &Program, reader: &Reader) -> Vec<i32> {
     let mut limits: Vec<i32> = program.limits.iter().map(|(_, number)| *number).collect();
 
@@ -114,13 +116,13 @@ pub struct Find {
     pub claim: ClaimId,
     /// The name of that claim.
     pub name: String,
-    /// Where the scene asks for it.
+    /// The span of the name in the scene.
     pub place: Place,
     /// Whether readers are dared to find it themselves. Then it need not exist.
     pub is_dare: bool,
 }
 
-/// What makes actors act.
+/// Returns the drive, and checks that the keys that need `network` have it.
 pub(super) fn drive(raw: &RawScene, program: &Program, reader: &Reader) -> Drive {
     let drive = raw.drive.as_ref();
     let is_network = drive.is_some_and(|drive| drive.value == "network");
@@ -154,7 +156,7 @@ pub(super) fn drive(raw: &RawScene, program: &Program, reader: &Reader) -> Drive
     }
 }
 
-/// What makes actors act if readers deliver the messages named by `waits`, or all.
+/// Returns the drive in which readers deliver the messages named by `waits`, or all.
 fn network(raw: &RawScene, drive_span: &Place, program: &Program, reader: &Reader) -> Drive {
     let has_queue = program.roles.iter().any(has_to_queue);
     let problem = if program.keeps_order() {
@@ -191,7 +193,7 @@ fn network(raw: &RawScene, drive_span: &Place, program: &Program, reader: &Reade
     Drive::Network(waits)
 }
 
-/// Whether a queued message may have to wait: because no rule for it runs without a condition.
+/// Whether a queued message may have to wait because every rule for it has a guard.
 fn has_to_queue(role: &Role) -> bool {
     role.rules.iter().any(|rule| {
         let mut same = role
@@ -202,7 +204,7 @@ fn has_to_queue(role: &Role) -> bool {
     })
 }
 
-/// The faults that readers may cause.
+/// Returns the faults that readers may cause.
 pub(super) fn faults(raw: &RawScene, program: &Program, reader: &Reader) -> FaultSet {
     let mut faults = FaultSet::default();
 
@@ -235,7 +237,7 @@ pub(super) fn faults(raw: &RawScene, program: &Program, reader: &Reader) -> Faul
     faults
 }
 
-/// The timing of each run.
+/// Returns the timing for each seed. A scene without seeds has the seed 1.
 pub(super) fn timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
     if let Some(extra) = raw.seeds.get(SEEDS_MAX) {
         let message = format!("more than {SEEDS_MAX} seeds");
@@ -250,7 +252,7 @@ pub(super) fn timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
     timings
 }
 
-/// The run that the build has to find, if any.
+/// Returns the run that `find` or `dare` asks for, and checks the keys that conflict with them.
 pub(super) fn find(
     raw: &RawScene,
     protocol: &str,
@@ -276,7 +278,7 @@ pub(super) fn find(
     let name = raw.dare.as_ref().or(raw.find.as_ref());
     let name = name.filter(|name| !name.value.is_empty())?;
 
-    // What `find` asks for can follow a story.
+    // A `find` may continue a story, but a dare may not.
     let told = raw
         .story
         .first()
