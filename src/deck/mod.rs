@@ -78,10 +78,10 @@ pub fn read(
     slides: &Arc<Source>,
     scenes: &SceneNames<'_>,
     captions: &Captions<'_>,
-    has_numbers: bool,
+    has_numbered_pages: bool,
     diagnostics: &mut Diagnostics,
 ) -> Option<Deck> {
-    let slides = slides::read(slides, scenes, captions, has_numbers, diagnostics);
+    let slides = slides::read(slides, scenes, captions, has_numbered_pages, diagnostics);
     let Slides {
         shown: slides,
         hidden_scenes,
@@ -91,11 +91,11 @@ pub fn read(
     let footer = settings
         .footer
         .as_ref()
-        .map(|it| footer_of(it, captions, diagnostics));
+        .map(|it| render_footer(it, captions, diagnostics));
     let logo = settings
         .logo
         .as_ref()
-        .and_then(|it| logo_of(it, captions, diagnostics));
+        .and_then(|it| logo_css(it, captions, diagnostics));
     Some(Deck {
         settings,
         slides,
@@ -106,20 +106,20 @@ pub fn read(
     .filter(|it| !it.slides.is_empty())
 }
 
-fn footer_of(
-    written: &Placed<String>,
+fn render_footer(
+    footer: &Placed<String>,
     captions: &Captions<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
     let cell = Cell {
-        text: &written.value,
-        place: written.place.clone(),
+        text: &footer.value,
+        place: footer.place.clone(),
     };
     caption::line(&cell, captions, diagnostics)
 }
 
 /// Returns the CSS rule that shows the logo. Reports an image that cannot be used.
-fn logo_of(
+fn logo_css(
     name: &Placed<String>,
     captions: &Captions<'_>,
     diagnostics: &mut Diagnostics,

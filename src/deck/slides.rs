@@ -13,7 +13,7 @@ use std::sync::Arc;
 pub const STATE_MAX: u32 = 9_999_999;
 
 /// The two columns that can hold the number of a slide. Only `state` also sorts the slides.
-const NUMBERS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page];
+const NUMBER_COLUMNS: [SlideColumn; 2] = [SlideColumn::State, SlideColumn::Page];
 
 /// The slides of a table.
 #[derive(Debug, Default)]
@@ -124,25 +124,28 @@ pub fn read(
     source: &Arc<Source>,
     scenes: &SceneNames<'_>,
     captions: &Captions<'_>,
-    has_numbers: bool,
+    has_numbered_pages: bool,
     diagnostics: &mut Diagnostics,
 ) -> Slides {
-    let known = diagnostics.len();
+    let n_before = diagnostics.len();
     let table = tsv::read(source, COLUMNS, diagnostics);
-    warn_of_hidden_columns(&table, diagnostics);
-    let rows = in_order(&table, diagnostics);
+    warn_about_hidden_columns(&table, diagnostics);
+    let rows = number_and_sort_rows(&table, diagnostics);
 
     // After an error, a scene may list a slide whose row exists but could not be parsed.
-    if !any_mistake(&diagnostics[known..]) {
+    if !any_mistake(&diagnostics[n_before..]) {
         let states = rows.iter().map(|row| row.state).collect();
         pictures::no_such_slides(scenes, &states, source, diagnostics);
     }
 
-    let named = rows
-        .iter()
-        .filter_map(|it| Some((it.state, filled(&table, it.row, SlideColumn::Scene)?)));
+    let named = rows.iter().filter_map(|numbered| {
+        Some((
+            numbered.state,
+            non_empty_cell(&table, numbered.row, SlideColumn::Scene)?,
+        ))
+    });
     let shown = pictures::shown(scenes, named.collect(), diagnostics);
-    let order = Order::of(&table, rows, shown, has_numbers, diagnostics);
+    let order = OrderedRows::new(&table, rows, shown, has_numbered_pages, diagnostics);
 
     if order.rows.is_empty() && !order.hidden.is_empty() {
         let help = "clear a cell in the column `hidden`, or show a row in the spreadsheet";
@@ -150,7 +153,7 @@ pub fn read(
         diagnostics.push(all);
     }
 
-    let pages = order.pages();
+    let pages = order.pages_by_link_target();
     let page = |name: &str| {
         let name = name.strip_suffix(".html").unwrap_or(name);
         pages.get(name).cloned()
@@ -163,15 +166,15 @@ pub fn read(
 
     let mut slides = Vec::with_capacity(order.rows.len());
     let mut has_failed = any_mistake(diagnostics);
-    for nth in 0..order.rows.len() {
+    for index in 0..order.rows.len() {
         // Stop early only after errors: a deck with nothing but warnings is published, so it needs
         // all of its slides.
         if has_failed && is_enough(diagnostics) {
             break;
         }
-        let known = diagnostics.len();
-        slides.push(order.slide(nth, &captions, diagnostics));
-        has_failed |= any_mistake(&diagnostics[known..]);
+        let n_before = diagnostics.len();
+        slides.push(order.build_slide(index, &captions, diagnostics));
+        has_failed |= any_mistake(&diagnostics[n_before..]);
     }
 
     // Mark the texts of hidden slides as used, so that their translations are not reported as
@@ -179,7 +182,7 @@ pub fn read(
     if let Some(translation) = captions.translation {
         for NumberedRow { row, .. } in &order.hidden {
             let columns = SlideColumn::text_columns().into_iter();
-            for cell in columns.filter_map(|column| cell(&table, row, column)) {
+            for cell in columns.filter_map(|column| cell_in_column(&table, row, column)) {
                 translation.name(cell.text);
             }
         }
@@ -189,7 +192,7 @@ pub fn read(
     let hidden = order
         .hidden
         .iter()
-        .filter_map(|row| order.shown.get(&row.state));
+        .filter_map(|row| order.scene_names.get(&row.state));
     Slides {
         shown: slides,
         hidden_scenes: hidden.map(ToString::to_string).collect(),
@@ -200,20 +203,24 @@ pub fn read(
 struct NumberedRow<'t> {
     row: &'t Row,
     /// Its index in the table.
-    nth: usize,
+    index: usize,
     state: u32,
     /// Whether the state is written in the table, as opposed to assigned.
-    is_written: bool,
+    has_explicit_state: bool,
     /// The name of its page, unless that is named after its state.
-    name: Option<String>,
+    page_name: Option<String>,
 }
 
 /// Numbers the rows, and returns them in the order of the slides: by `state` if every row has one,
 /// otherwise as written. A row without a number gets one that no other row has.
-fn in_order<'t>(table: &'t Table, diagnostics: &mut Diagnostics) -> Vec<NumberedRow<'t>> {
-    let [is_sorted, has_pages] = NUMBERS.map(|column| table.heading(column.name()).is_some());
+fn number_and_sort_rows<'t>(
+    table: &'t Table,
+    diagnostics: &mut Diagnostics,
+) -> Vec<NumberedRow<'t>> {
+    let [is_sorted, has_pages] =
+        NUMBER_COLUMNS.map(|column| table.heading(column.name()).is_some());
     if is_sorted && has_pages {
-        tell_both(table, diagnostics);
+        report_both_number_columns(table, diagnostics);
     }
     let column = if is_sorted {
         SlideColumn::State
@@ -221,28 +228,28 @@ fn in_order<'t>(table: &'t Table, diagnostics: &mut Diagnostics) -> Vec<Numbered
         SlideColumn::Page
     };
 
-    let mut places = BTreeMap::new();
+    let mut spans = BTreeMap::new();
     let states: Vec<Option<u32>> = table
         .rows
         .iter()
-        .map(|row| own_number(table, row, column, &mut places, diagnostics))
+        .map(|row| parse_unique_number(table, row, column, &mut spans, diagnostics))
         .collect();
     let is_sorted = is_sorted && states.iter().all(Option::is_some);
 
-    let mut unused = places.keys().next_back().map_or(1, |last| last + 1)..;
+    let mut unused = spans.keys().next_back().map_or(1, |last| last + 1)..;
     let mut rows: Vec<NumberedRow<'_>> = table
         .rows
         .iter()
         .zip(states)
         .enumerate()
-        .filter_map(|(nth, (row, written))| {
-            let state = written.or_else(|| unused.next())?;
+        .filter_map(|(nth, (row, explicit))| {
+            let state = explicit.or_else(|| unused.next())?;
             Some(NumberedRow {
                 row,
-                nth,
+                index: nth,
                 state,
-                is_written: written.is_some(),
-                name: None,
+                has_explicit_state: explicit.is_some(),
+                page_name: None,
             })
         })
         .collect();
@@ -254,78 +261,86 @@ fn in_order<'t>(table: &'t Table, diagnostics: &mut Diagnostics) -> Vec<Numbered
 
 /// Parses the slide number of a row. Returns `None` if it is missing, invalid, or already in
 /// `spans`, which has the numbers of earlier rows.
-fn own_number(
+fn parse_unique_number(
     table: &Table,
     row: &Row,
     column: SlideColumn,
-    places: &mut BTreeMap<u32, Place>,
+    spans: &mut BTreeMap<u32, Place>,
     diagnostics: &mut Diagnostics,
 ) -> Option<u32> {
     // After too many errors nobody will see the slides, so any state will do.
-    let cell = filled(table, row, column).filter(|_| !is_enough(diagnostics))?;
-    let state = state(&cell, diagnostics)?;
-    if let Some(first) = places.get(&state) {
-        diagnostics.push(twice(column.name(), state, cell.place, first.clone()));
+    let cell = non_empty_cell(table, row, column).filter(|_| !is_enough(diagnostics))?;
+    let state = parse_slide_number(&cell, diagnostics)?;
+    if let Some(first) = spans.get(&state) {
+        diagnostics.push(duplicate_number_error(
+            column.name(),
+            state,
+            cell.place,
+            first.clone(),
+        ));
         return None;
     }
 
-    places.insert(state, cell.place);
+    spans.insert(state, cell.place);
     Some(state)
 }
 
 /// The rows of a table in the order of the slides, with the names of their pages.
-struct Order<'t> {
+struct OrderedRows<'t> {
     table: &'t Table,
     /// The rows of the visible slides, in their order.
     rows: Vec<NumberedRow<'t>>,
     /// The rows of the hidden slides.
     hidden: Vec<NumberedRow<'t>>,
     /// The name of the scene that each slide shows, by state.
-    shown: BTreeMap<u32, &'t str>,
+    scene_names: BTreeMap<u32, &'t str>,
 }
 
-impl<'t> Order<'t> {
+impl<'t> OrderedRows<'t> {
     /// Names the pages, and separates the hidden slides. These get names, too, so that hiding a
     /// slide renames no other page.
-    fn of(
+    fn new(
         table: &'t Table,
         mut rows: Vec<NumberedRow<'t>>,
         shown: BTreeMap<u32, &'t str>,
-        has_numbers: bool,
+        has_numbered_pages: bool,
         diagnostics: &mut Diagnostics,
-    ) -> Order<'t> {
+    ) -> OrderedRows<'t> {
         let mut names = PageNames::new();
         let unnamed = rows.iter_mut();
-        for one in unnamed.filter(|row| !row.is_written && !has_numbers) {
-            one.name = shown.get(&one.state).and_then(|scene| names.give(scene));
+        for numbered in unnamed.filter(|row| !row.has_explicit_state && !has_numbered_pages) {
+            numbered.page_name = shown
+                .get(&numbered.state)
+                .and_then(|scene| names.give(scene));
         }
 
-        let (mut left, mut hidden, mut unexpected) = (Vec::new(), Vec::new(), Vec::new());
-        for one in rows {
-            let is_told = flag(table, one.row, SlideColumn::Hidden, diagnostics).unwrap_or(false);
-            if one.row.is_hidden && !is_told {
-                unexpected.push(first(table, one.row).place);
+        let (mut visible, mut hidden, mut unflagged) = (Vec::new(), Vec::new(), Vec::new());
+        for numbered in rows {
+            let is_flagged =
+                parse_flag(table, numbered.row, SlideColumn::Hidden, diagnostics).unwrap_or(false);
+            if numbered.row.is_hidden && !is_flagged {
+                unflagged.push(identifying_cell(table, numbered.row).place);
             }
 
-            if one.row.is_hidden || is_told {
-                hidden.push(one);
+            if numbered.row.is_hidden || is_flagged {
+                hidden.push(numbered);
             } else {
-                left.push(one);
+                visible.push(numbered);
             }
         }
-        warn_of_hidden_rows(&unexpected, diagnostics);
+        warn_about_hidden_rows(&unflagged, diagnostics);
 
-        Order {
+        OrderedRows {
             table,
-            rows: left,
+            rows: visible,
             hidden,
-            shown,
+            scene_names: shown,
         }
     }
 
     /// Returns the page for each target that a link may use: a page, the state of a slide, or a
     /// scene, which leads to the first slide that shows it. The page of a hidden slide is empty.
-    fn pages(&self) -> BTreeMap<String, String> {
+    fn pages_by_link_target(&self) -> BTreeMap<String, String> {
         let pages = ["index", "overview"].map(|name| (name.to_string(), format!("{name}.html")));
         let mut pages = BTreeMap::from(pages);
 
@@ -333,7 +348,7 @@ impl<'t> Order<'t> {
             .rows
             .iter()
             .enumerate()
-            .map(|(nth, row)| (row, self.page(nth)));
+            .map(|(index, row)| (row, self.page_file_name(index)));
         let hidden = self.hidden.iter().map(|row| (row, String::new()));
         let all: Vec<(&NumberedRow<'_>, String)> = shown.chain(hidden).collect();
 
@@ -343,8 +358,8 @@ impl<'t> Order<'t> {
         }
 
         for (row, page) in all {
-            let scene = self.shown.get(&row.state).map(ToString::to_string);
-            for name in scene.into_iter().chain(row.name.clone()) {
+            let scene = self.scene_names.get(&row.state).map(ToString::to_string);
+            for name in scene.into_iter().chain(row.page_name.clone()) {
                 pages.entry(name).or_insert_with(|| page.clone());
             }
         }
@@ -352,41 +367,55 @@ impl<'t> Order<'t> {
     }
 
     /// Returns the file name of the page of a visible slide.
-    fn page(&self, nth: usize) -> String {
-        let NumberedRow { state, name, .. } = &self.rows[nth];
+    fn page_file_name(&self, index: usize) -> String {
+        let NumberedRow {
+            state,
+            page_name: name,
+            ..
+        } = &self.rows[index];
         match name {
-            _ if nth == 0 => "index.html".to_string(),
+            _ if index == 0 => "index.html".to_string(),
             Some(name) => format!("{name}.html"),
             None => format!("{state}.html"),
         }
     }
 
-    fn slide(&self, nth: usize, captions: &Captions<'_>, diagnostics: &mut Diagnostics) -> Slide {
+    fn build_slide(
+        &self,
+        index: usize,
+        captions: &Captions<'_>,
+        diagnostics: &mut Diagnostics,
+    ) -> Slide {
         let table = self.table;
         let NumberedRow {
-            row, state, name, ..
-        } = &self.rows[nth];
+            row,
+            state,
+            page_name: name,
+            ..
+        } = &self.rows[index];
 
-        let former = name.as_ref().filter(|_| nth > 0);
+        let former = name.as_ref().filter(|_| index > 0);
         let mut render = |column| render_text(table, row, column, captions, diagnostics);
 
         Slide {
             state: *state,
-            number: self.rows[0].state.min(1) + u32::try_from(nth).expect("a table has fewer rows"),
-            page: self.page(nth),
+            number: self.rows[0].state.min(1)
+                + u32::try_from(index).expect("a table has fewer rows"),
+            page: self.page_file_name(index),
             former_page: former.map(|_| format!("{state}.html")),
-            scene: self.shown.get(state).map(ToString::to_string),
+            scene: self.scene_names.get(state).map(ToString::to_string),
             title: render(SlideColumn::Title),
             headline: render(SlideColumn::Headline),
             question: render(SlideColumn::Question),
             caption: render(SlideColumn::Subtitle),
             more: render(SlideColumn::More),
             notes: render(SlideColumn::Notes),
-            is_one_by_one: flag(table, row, SlideColumn::OneByOne, diagnostics).unwrap_or(false),
-            opacity: filled(table, row, SlideColumn::Opacity)
-                .map_or(1.0, |cell| opacity(&cell, diagnostics)),
-            ways: ways(table, row, diagnostics),
-            place: first(table, row).place,
+            is_one_by_one: parse_flag(table, row, SlideColumn::OneByOne, diagnostics)
+                .unwrap_or(false),
+            opacity: non_empty_cell(table, row, SlideColumn::Opacity)
+                .map_or(1.0, |cell| parse_opacity(&cell, diagnostics)),
+            ways: parse_navigation(table, row, diagnostics),
+            place: identifying_cell(table, row).place,
         }
     }
 }
@@ -405,25 +434,25 @@ pub struct WrittenSlide {
 
 /// Returns all rows of a table in the order of the slides, including hidden ones. Ignores errors.
 pub fn written(source: &Arc<Source>) -> Vec<WrittenSlide> {
-    let mut mistakes = Diagnostics::new();
-    let table = tsv::read(source, COLUMNS, &mut mistakes);
-    let rows = in_order(&table, &mut mistakes);
-    let slide = |one: NumberedRow<'_>| {
-        let told = flag(
+    let mut ignored = Diagnostics::new();
+    let table = tsv::read(source, COLUMNS, &mut ignored);
+    let rows = number_and_sort_rows(&table, &mut ignored);
+    let slide = |numbered: NumberedRow<'_>| {
+        let is_flagged = parse_flag(
             &table,
-            one.row,
+            numbered.row,
             SlideColumn::Hidden,
             &mut Diagnostics::new(),
         )
         .unwrap_or(false);
         let cells = SlideColumn::ALL.iter().filter_map(|column| {
-            let cell = cell(&table, one.row, *column)?;
+            let cell = cell_in_column(&table, numbered.row, *column)?;
             Some((column.name(), cell.text.to_string()))
         });
         WrittenSlide {
-            row: one.nth,
-            place: first(&table, one.row).place,
-            is_hidden: told || one.row.is_hidden,
+            row: numbered.index,
+            place: identifying_cell(&table, numbered.row).place,
+            is_hidden: is_flagged || numbered.row.is_hidden,
             cells: cells.collect(),
         }
     };
@@ -438,7 +467,7 @@ fn render_text(
     captions: &Captions<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    let Some(cell) = seen(table, row, column) else {
+    let Some(cell) = visible_cell(table, row, column) else {
         return Caption::default();
     };
     match column.text_format().expect("it is a text column") {
@@ -450,18 +479,18 @@ fn render_text(
 }
 
 /// Parses the navigation of a slide. Everything is allowed unless the row says otherwise.
-fn ways(table: &Table, row: &Row, diagnostics: &mut Diagnostics) -> Ways {
+fn parse_navigation(table: &Table, row: &Row, diagnostics: &mut Diagnostics) -> Ways {
     let [back, on, reset] = [
         SlideColumn::PrevEnabled,
         SlideColumn::NextEnabled,
         SlideColumn::ResetEnabled,
     ]
-    .map(|column| flag(table, row, column, diagnostics).unwrap_or(true));
+    .map(|column| parse_flag(table, row, column, diagnostics).unwrap_or(true));
     Ways { back, on, reset }
 }
 
 /// Warns about rows that only a spreadsheet hides: their author may have forgotten them.
-fn warn_of_hidden_rows(rows: &[Place], diagnostics: &mut Diagnostics) {
+fn warn_about_hidden_rows(rows: &[Place], diagnostics: &mut Diagnostics) {
     let Some(first) = rows.first() else {
         return;
     };
@@ -477,22 +506,23 @@ fn warn_of_hidden_rows(rows: &[Place], diagnostics: &mut Diagnostics) {
 }
 
 /// Returns the cell that stands for the whole row in messages: its number, or else its title.
-fn first<'t>(table: &'t Table, row: &'t Row) -> Cell<'t> {
-    let first = NUMBERS
+fn identifying_cell<'t>(table: &'t Table, row: &'t Row) -> Cell<'t> {
+    let first = NUMBER_COLUMNS
         .iter()
-        .find_map(|column| cell(table, row, *column))
-        .or_else(|| cell(table, row, SlideColumn::Title));
+        .find_map(|column| cell_in_column(table, row, *column))
+        .or_else(|| cell_in_column(table, row, SlideColumn::Title));
     first.expect("every row has a title")
 }
 
 /// Returns the cell of a row in a column, if the table has that column.
-fn cell<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
+fn cell_in_column<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
     table.cell(row, column as usize)
 }
 
 /// Returns the cell, unless it is a text for readers and a spreadsheet hides its column.
-fn seen<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
-    cell(table, row, column).filter(|cell| !(column.is_public_text() && is_in_hidden_column(cell)))
+fn visible_cell<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
+    cell_in_column(table, row, column)
+        .filter(|cell| !(column.is_public_text() && is_in_hidden_column(cell)))
 }
 
 fn is_in_hidden_column(cell: &Cell<'_>) -> bool {
@@ -501,11 +531,14 @@ fn is_in_hidden_column(cell: &Cell<'_>) -> bool {
 }
 
 /// Warns about texts that readers would see if a spreadsheet did not hide their column.
-fn warn_of_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
+fn warn_about_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
     let columns = SlideColumn::text_columns().into_iter();
     for column in columns.filter(|column| column.is_public_text()) {
         let name = column.name();
-        let cells = table.rows.iter().filter_map(|row| cell(table, row, column));
+        let cells = table
+            .rows
+            .iter()
+            .filter_map(|row| cell_in_column(table, row, column));
         if let Some(Cell { place, .. }) = cells.into_iter().find(is_in_hidden_column) {
             let message = format!("the column `{name}` is hidden, so its texts are on no slide");
             let help = "show the column in the spreadsheet, or remove it";
@@ -515,14 +548,14 @@ fn warn_of_hidden_columns(table: &Table, diagnostics: &mut Diagnostics) {
 }
 
 /// Returns the cell of a row in a column, unless it is empty.
-fn filled<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
-    cell(table, row, column).filter(|cell| !cell.text.trim().is_empty())
+fn non_empty_cell<'t>(table: &'t Table, row: &'t Row, column: SlideColumn) -> Option<Cell<'t>> {
+    cell_in_column(table, row, column).filter(|cell| !cell.text.trim().is_empty())
 }
 
-fn state(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> Option<u32> {
-    let state = whole(cell.text).filter(|state| *state <= STATE_MAX);
+fn parse_slide_number(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> Option<u32> {
+    let state = parse_whole_number(cell.text).filter(|state| *state <= STATE_MAX);
     if state.is_none() {
-        let message = format!("{} is not a slide number", quoted(cell.text));
+        let message = format!("{} is not a slide number", quote_cell_text(cell.text));
         let help = format!("write a whole number from 0 to {STATE_MAX}, or nothing");
         diagnostics.push(Diagnostic::mistake(cell.place.clone(), message).help(help));
     }
@@ -531,7 +564,7 @@ fn state(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> Option<u32> {
 
 /// Parses a whole number as people, spreadsheets and scripts write it: `16`, `16.0`, `16,00`,
 /// `1.6E+01`.
-fn whole(text: &str) -> Option<u32> {
+fn parse_whole_number(text: &str) -> Option<u32> {
     let text = text.trim().replace(',', ".");
     if text.bytes().all(|byte| byte.is_ascii_digit()) {
         return text.parse().ok();
@@ -542,14 +575,17 @@ fn whole(text: &str) -> Option<u32> {
         .all(|byte| byte.is_ascii_digit() || b".eE+".contains(&byte));
     // `1.000` may be one thousand.
     let (_, decimals) = text.split_once('.').unwrap_or_default();
-    let is_clear = decimals.len() != 3;
-    let number = text.parse::<f64>().ok().filter(|_| is_number && is_clear)?;
+    let is_unambiguous = decimals.len() != 3;
+    let number = text
+        .parse::<f64>()
+        .ok()
+        .filter(|_| is_number && is_unambiguous)?;
     (number.fract() == 0.0 && number <= f64::from(STATE_MAX)).then_some(number as u32)
 }
 
 /// Reports that a table has both columns for numbers.
-fn tell_both(table: &Table, diagnostics: &mut Diagnostics) {
-    let [state, page] = NUMBERS.map(|column| table.heading(column.name()));
+fn report_both_number_columns(table: &Table, diagnostics: &mut Diagnostics) {
+    let [state, page] = NUMBER_COLUMNS.map(|column| table.heading(column.name()));
     if let (Some(state), Some(page)) = (state, page) {
         let message = "a table has either the column `page` or the column `state`";
         let help = "keep `page` if slides come in the order of their rows, or `state` if their \
@@ -562,7 +598,7 @@ fn tell_both(table: &Table, diagnostics: &mut Diagnostics) {
     }
 }
 
-fn twice(column: &str, state: u32, again: Place, first: Place) -> Diagnostic {
+fn duplicate_number_error(column: &str, state: u32, again: Place, first: Place) -> Diagnostic {
     Diagnostic::mistake(again, format!("two slides have the {column} {state}"))
         .label("again here")
         .also(first, "first here")
@@ -570,7 +606,7 @@ fn twice(column: &str, state: u32, again: Place, first: Place) -> Diagnostic {
 }
 
 /// Quotes the text of a cell for a message.
-fn quoted(text: &str) -> String {
+fn quote_cell_text(text: &str) -> String {
     if text.is_empty() {
         "an empty cell".to_string()
     } else {
@@ -579,11 +615,11 @@ fn quoted(text: &str) -> String {
 }
 
 /// Parses an opacity, in which a spreadsheet may have written a decimal comma.
-fn opacity(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> f64 {
+fn parse_opacity(cell: &Cell<'_>, diagnostics: &mut Diagnostics) -> f64 {
     match cell.text.trim().replace(',', ".").parse() {
         Ok(opacity) if (0.0..=1.0).contains(&opacity) => opacity,
         _ => {
-            let message = format!("{} is not an opacity", quoted(cell.text));
+            let message = format!("{} is not an opacity", quote_cell_text(cell.text));
             let help = "write a number from 0 (invisible) to 1 (solid), like `0.8`";
             diagnostics.push(Diagnostic::mistake(cell.place.clone(), message).help(help));
             1.0
@@ -608,17 +644,24 @@ const YES: [&str; 10] = [
 const NO: [&str; 7] = ["no", "nein", "non", "false", "falsch", "faux", "falso"];
 
 /// Parses a cell as yes or no. Returns `None` if it is empty or the table lacks the column.
-fn flag(
+fn parse_flag(
     table: &Table,
     row: &Row,
     column: SlideColumn,
     diagnostics: &mut Diagnostics,
 ) -> Option<bool> {
-    let cell = filled(table, row, column)?;
-    let (text, number) = (cell.text.trim().to_lowercase(), whole(cell.text));
+    let cell = non_empty_cell(table, row, column)?;
+    let (text, number) = (
+        cell.text.trim().to_lowercase(),
+        parse_whole_number(cell.text),
+    );
     let is_yes = number == Some(1) || YES.contains(&text.as_str());
     if !is_yes && number != Some(0) && !NO.contains(&text.as_str()) {
-        let message = format!("{} is not a valid `{}`", quoted(cell.text), column.name());
+        let message = format!(
+            "{} is not a valid `{}`",
+            quote_cell_text(cell.text),
+            column.name()
+        );
         diagnostics.push(
             Diagnostic::mistake(cell.place.clone(), message).help("write 0 for no or 1 for yes"),
         );
@@ -628,7 +671,7 @@ fn flag(
 
 #[cfg(test)]
 mod tests {
-    use super::whole;
+    use super::parse_whole_number;
 
     #[test]
     fn whole_numbers_are_read_however_a_program_writes_them() {
@@ -648,7 +691,7 @@ mod tests {
             ("inf", None),
             (".", None),
         ] {
-            assert_eq!(whole(text), expected, "{text}");
+            assert_eq!(parse_whole_number(text), expected, "{text}");
         }
     }
 }

@@ -180,7 +180,11 @@ fn width(register: &ShownRegister) -> i32 {
     match &register.form {
         // Even an empty value gets the width of one digit.
         ValueForm::Text(widest) => measure::bold(widest, 100).max(measure::bold("8", 100)),
-        ValueForm::Cells { widest, most, .. } => {
+        ValueForm::Cells {
+            widest,
+            len_max: most,
+            ..
+        } => {
             let cells = cells(&register.form);
             let hidden = if cells == 1 && *most > 1 { HIDDEN } else { 0 };
             count(cells) * cell(widest) + hidden
@@ -197,7 +201,12 @@ pub fn cell(widest: &str) -> i32 {
 
 /// Returns how many cells of a list a card shows; 0 for other values.
 pub fn cells(form: &ValueForm) -> usize {
-    let ValueForm::Cells { most, widest, .. } = form else {
+    let ValueForm::Cells {
+        len_max: most,
+        widest,
+        ..
+    } = form
+    else {
         return 0;
     };
     let fit = usize::try_from(CELLS_WIDTH_MAX / cell(widest)).unwrap_or(0);

@@ -173,7 +173,7 @@ pub fn value(register: &ShownRegister, nth: usize, card: &Card) -> Group {
         }
         ValueForm::Dots {
             members,
-            asks_majority,
+            shows_majority: asks_majority,
         } => ("dots ", dots(group, members, *asks_majority)),
     };
 

@@ -12,9 +12,9 @@ use crate::protocol::program::{Claim, ClaimId, Condition, Program};
 use crate::table::keyed::{Keys, Placed};
 
 /// How many answers a reader can choose from.
-const ANSWERS: std::ops::RangeInclusive<usize> = 2..=4;
+const ANSWER_COUNTS: std::ops::RangeInclusive<usize> = 2..=4;
 /// The maximum number of characters in an answer.
-const ANSWER_MAX: usize = 60;
+const ANSWER_CHARS_MAX: usize = 60;
 
 /// An answer as written.
 #[derive(Clone, Debug)]
@@ -62,12 +62,12 @@ impl Answer {
 }
 
 /// Parses the table of one answer.
-pub(super) fn written(mut keys: Keys<'_>) -> Option<WrittenAnswer> {
+pub(super) fn parse_answer(mut keys: Keys<'_>) -> Option<WrittenAnswer> {
     let reader = keys.reader;
     let place = keys.place().clone();
     let say = keys.string("say");
-    let (said, _) = keys.true_or_strings("right");
-    let said = said.map(|place| {
+    let (declared, _) = keys.true_or_strings("right");
+    let declared = declared.map(|place| {
         let value = String::new();
         ("right", Placed { value, place })
     });
@@ -81,7 +81,7 @@ pub(super) fn written(mut keys: Keys<'_>) -> Option<WrittenAnswer> {
             .none();
     };
 
-    let mut right = right.into_iter().chain([said]).flatten();
+    let mut right = right.into_iter().chain([declared]).flatten();
     let first = right.next();
     if let (Some((first, _)), Some((key, again))) = (&first, right.next()) {
         let message = format!("this answer has both `{first}` and `{key}`");
@@ -95,79 +95,80 @@ pub(super) fn written(mut keys: Keys<'_>) -> Option<WrittenAnswer> {
 
 /// Resolves the claims and conditions of answers against the protocol. Returns `None` after errors,
 /// which go to `reader`.
-pub(super) fn read(
-    written: &[WrittenAnswer],
+pub(super) fn resolve_answers(
+    raw: &[WrittenAnswer],
     program: &Program,
     reader: &Reader,
 ) -> Option<Vec<Answer>> {
-    let mut is_right = true;
-    if !ANSWERS.contains(&written.len())
-        && let Some(first) = written.first()
+    let mut is_valid = true;
+    if !ANSWER_COUNTS.contains(&raw.len())
+        && let Some(first) = raw.first()
     {
         let message = format!(
             "a guess has {} to {} answers",
-            ANSWERS.start(),
-            ANSWERS.end()
+            ANSWER_COUNTS.start(),
+            ANSWER_COUNTS.end()
         );
         reader.report(Diagnostic::mistake(first.say.place.clone(), message));
-        is_right = false;
+        is_valid = false;
     }
 
-    if is_right
-        && let [first, ..] = written
-        && written.iter().all(|it| it.right.is_none())
+    if is_valid
+        && let [first, ..] = raw
+        && raw.iter().all(|it| it.right.is_none())
     {
         let help = "add `right = true` to one of them, or better `when`, a condition at the end of \
                     the story, or `always` or `breaks`, the name of a claim about every run";
         let message = "nothing says which of these answers is right";
         reader.mistake(&first.say.place, message, help);
-        is_right = false;
+        is_valid = false;
     }
 
-    for WrittenAnswer { say, .. } in written {
-        if say.value.chars().count() > ANSWER_MAX {
-            let help = format!("use at most {ANSWER_MAX} characters, and explain it in the story");
+    for WrittenAnswer { say, .. } in raw {
+        if say.value.chars().count() > ANSWER_CHARS_MAX {
+            let help =
+                format!("use at most {ANSWER_CHARS_MAX} characters, and explain it in the story");
             reader.mistake(&say.place, "this answer is too long for a button", help);
-            is_right = false;
+            is_valid = false;
         }
     }
 
     // New conditions are parsed together after the loop, because the program must know all of them.
     let mut texts: Vec<(&str, Place)> = Vec::new();
-    let mut known = Vec::new();
-    for WrittenAnswer { right, .. } in written {
+    let mut resolved = Vec::new();
+    for WrittenAnswer { right, .. } in raw {
         let Some((key, text)) = right.as_ref().filter(|(key, _)| *key != "right") else {
-            known.push(Some(RightIf::Said(right.is_some())));
+            resolved.push(Some(RightIf::Said(right.is_some())));
             continue;
         };
         if *key != "when" {
-            let claim = claim_of(key, text, program, reader);
-            is_right &= claim.is_some();
-            known.push(claim);
+            let claim = resolve_searched_claim(key, text, program, reader);
+            is_valid &= claim.is_some();
+            resolved.push(claim);
         } else if let Some(claim) = program.claim(text.value.trim()) {
             let condition = program.claims[claim].condition.clone();
-            known.push(Some(RightIf::Holds(Box::new(condition))));
+            resolved.push(Some(RightIf::Holds(Box::new(condition))));
         } else {
             texts.push((&text.value, text.place.clone()));
-            known.push(None);
+            resolved.push(None);
         }
     }
 
     let mut conditions = conditions(program, &texts)
         .map_err(|mistakes| reader.report_all(mistakes))
         .ok()
-        .filter(|_| is_right)?
+        .filter(|_| is_valid)?
         .into_iter();
 
     let mut answers = Vec::new();
 
-    for (written, right_if) in written.iter().zip(known) {
+    for (raw, right_if) in raw.iter().zip(resolved) {
         let right_if = match right_if {
             Some(right_if) => right_if,
             None => RightIf::Holds(Box::new(conditions.next()?.condition)),
         };
         answers.push(Answer {
-            say: written.say.clone(),
+            say: raw.say.clone(),
             html: String::new(),
             right_if,
             is_right: None,
@@ -178,7 +179,7 @@ pub(super) fn read(
 }
 
 /// Returns a phrase for the subject of a claim that no single state or step can break.
-fn about(kind: &ClaimKind) -> &'static str {
+fn describe_claim_subject(kind: &ClaimKind) -> &'static str {
     match kind {
         ClaimKind::Eventually => "happens sooner or later",
         ClaimKind::Possible => "can still happen",
@@ -188,19 +189,19 @@ fn about(kind: &ClaimKind) -> &'static str {
 }
 
 /// Whether a search of all states and steps can find out that a claim is broken.
-fn can_break(claim: &Claim) -> bool {
+fn is_safety_claim(claim: &Claim) -> bool {
     claim.is_invariant() || matches!(claim.kind.decided_by(), DecidedBy::Steps)
 }
 
 /// Resolves the value of `always` or `breaks` to a claim that a search can decide.
-fn claim_of(
+fn resolve_searched_claim(
     key: &str,
     name: &Placed<String>,
     program: &Program,
     reader: &Reader,
 ) -> Option<RightIf> {
     let claim = program.claim(name.value.trim());
-    if let Some(claim) = claim.filter(|claim| can_break(&program.claims[*claim])) {
+    if let Some(claim) = claim.filter(|claim| is_safety_claim(&program.claims[*claim])) {
         return Some(match key {
             "always" => RightIf::Always(claim),
             _ => RightIf::Breaks(claim),
@@ -211,13 +212,13 @@ fn claim_of(
         let message = format!(
             "`{key}` is for what holds in every state, but `{}` is about what {}",
             name.value,
-            about(&other.kind)
+            describe_claim_subject(&other.kind)
         );
         let help = "write `when = …`, a condition at the end of the story, or name an `invariant`";
         return reader.mistake(&name.place, message, help).none();
     }
 
-    let all = program.claims.iter().filter(|claim| can_break(claim));
+    let all = program.claims.iter().filter(|claim| is_safety_claim(claim));
     let remedy = suggest::remedy(&name.value, all.map(|claim| claim.name.as_str()));
     let message = format!("the protocol has no invariant `{}`", name.value);
     reader.mistake(&name.place, message, remedy).none()

@@ -58,19 +58,19 @@ impl Cast {
     /// Returns the name of an actor as readers see it: `Käufer 2` or `Alice`.
     pub fn shown(&self, actor: Actor) -> String {
         let called = self.called.get(self.role_name(actor));
-        let own = called.and_then(|called| called.of(actor.number));
+        let own_name = called.and_then(|called| called.of(actor.number));
         let role = called.map_or(self.role_name(actor), |called| &called.one);
-        own.map_or_else(|| format!("{role} {}", actor.number), str::to_string)
+        own_name.map_or_else(|| format!("{role} {}", actor.number), str::to_string)
     }
 
     /// Looks up one actor (`acceptor 2`) or all actors of a role (`acceptor`). The result is empty
     /// for an unknown name.
-    pub fn named(&self, words: &str) -> Vec<Actor> {
-        if let Some(role) = self.role(words) {
+    pub fn named(&self, actor_or_role: &str) -> Vec<Actor> {
+        if let Some(role) = self.role(actor_or_role) {
             return self.actors_of(role).collect();
         }
         self.actors()
-            .filter(|actor| self.name(*actor) == words)
+            .filter(|actor| self.name(*actor) == actor_or_role)
             .collect()
     }
 }

@@ -32,10 +32,10 @@ pub fn of(program: &Program) -> Channels {
             visit::sends(&rule.body, &mut |_, _, to| match to {
                 // The sender of the message that is being answered, or the parameter of an action.
                 Expr::Local(_) => {
-                    let receivers = senders(program, rule).into_iter();
+                    let receivers = roles_of_bound_actor(program, rule).into_iter();
                     channels.any.extend(receivers.map(|to| (from, to)));
                 }
-                _ => channels.add(from, to),
+                _ => channels.add_receivers(from, to),
             });
         }
     }
@@ -49,7 +49,7 @@ pub fn of(program: &Program) -> Channels {
 impl Channels {
     /// Adds the receivers of a `send` in the role `from`, as far as the expression reveals them
     /// without a run.
-    fn add(&mut self, from: RoleId, to: &Expr) {
+    fn add_receivers(&mut self, from: RoleId, to: &Expr) {
         use BinaryFunction::{Except, Minus, Union, With};
 
         match to {
@@ -59,13 +59,15 @@ impl Channels {
                 self.rings.insert(from);
             }
             Expr::BinaryFunction(Except | Minus, set, _)
-            | Expr::Each(Each::Filter, _, _, set, _) => self.add(from, set),
+            | Expr::Each(Each::Filter, _, _, set, _) => self.add_receivers(from, set),
             Expr::Each(Each::First | Each::Last, _, _, set, _) => {
                 let role = set.role_of_members();
                 self.any.extend(role.map(|to| (from, to)));
             }
             Expr::BinaryFunction(With | Union, a, b) | Expr::Conditional(_, a, b) => {
-                [a, b].into_iter().for_each(|part| self.add(from, part));
+                [a, b]
+                    .into_iter()
+                    .for_each(|part| self.add_receivers(from, part));
             }
             _ => {}
         }
@@ -81,19 +83,19 @@ pub fn around(ring: &[Actor]) -> impl Iterator<Item = (Actor, Actor)> + '_ {
 
 /// Returns every connection between two groups of actors, each with the lower actor first.
 pub fn between<'a>(
-    these: &'a [Actor],
-    those: &'a [Actor],
+    senders: &'a [Actor],
+    receivers: &'a [Actor],
 ) -> impl Iterator<Item = (Actor, Actor)> + 'a {
-    let pairs = these
+    let pairs = senders
         .iter()
-        .flat_map(move |one| those.iter().map(move |other| (*one, *other)));
+        .flat_map(move |one| receivers.iter().map(move |other| (*one, *other)));
     let others = pairs.filter(|(one, other)| one != other);
     others.map(|(one, other)| (one.min(other), one.max(other)))
 }
 
 /// Returns the possible roles of the actor that a rule binds: the sender of its message, the actor
 /// that has crashed or, for an action, its parameter.
-fn senders(program: &Program, rule: &Rule) -> Vec<RoleId> {
+fn roles_of_bound_actor(program: &Program, rule: &Rule) -> Vec<RoleId> {
     let mut roles = Vec::new();
 
     let Trigger::Message {
@@ -161,7 +163,7 @@ pub fn members(program: &Program, role: RoleId, register: RegisterId) -> Option<
                     roles.insert(role);
                 }
                 Expr::Local(local) if Some(*local) == sender => {
-                    roles.extend(senders(program, rule));
+                    roles.extend(roles_of_bound_actor(program, rule));
                 }
                 _ => {}
             });

@@ -12,11 +12,11 @@ pub const MOVE_MS: u32 = 1_000;
 
 impl Play {
     /// Stores the result of the search for a shortest solution.
-    pub(super) fn take_dare(&mut self, run: Option<&[Move]>, result: &SearchResult) {
+    pub(super) fn store_dare_solution(&mut self, run: Option<&[Move]>, result: &SearchResult) {
         let SearchResult {
             states, complete, ..
         } = *result;
-        let run = run.and_then(|moves| self.clicks_of(moves));
+        let run = run.and_then(|moves| self.moves_to_clicks(moves));
 
         self.findings.dare = Some(Dare {
             run,
@@ -27,17 +27,17 @@ impl Play {
 
     /// Converts moves to the clicks with which a reader makes them. Returns `None` if one of them
     /// cannot be clicked.
-    fn clicks_of(&self, moves: &[Move]) -> Option<Vec<Click>> {
+    fn moves_to_clicks(&self, moves: &[Move]) -> Option<Vec<Click>> {
         let stage = self.stage(0);
         let mut timeline = Timeline::open(stage).ok()?;
         let mut clicks = Vec::new();
-        for (nth, one) in (1..).zip(moves) {
+        for (nth, next_move) in (1..).zip(moves) {
             let at = nth * MOVE_MS;
             timeline.run(stage, Until::Time(at)).ok()?;
 
             // Only the first step of a move is clicked; the others follow from it.
             let mut after = timeline.world.clone();
-            let first = *moves::steps(self.rules(), &mut after, one, self.drive)
+            let first = *moves::steps(self.rules(), &mut after, next_move, self.drive)
                 .ok()?
                 .first()?;
 

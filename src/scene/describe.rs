@@ -19,32 +19,47 @@ pub fn describe(scene: &Scene) -> String {
     }
 
     let words = &*scene.words;
-    let mut sentences = vec![who(scene)];
+    let mut sentences = vec![describe_cast(scene)];
 
     if let Some(cluster) = &scene.cluster {
         let roles = cluster
             .roles
             .iter()
             .map(|role| &scene.cast.roles[*role])
-            .map(|(role, number)| counted(scene, role, *number));
-        let roles = list(words, &roles.collect::<Vec<_>>());
+            .map(|(role, number)| count_with_role_name(scene, role, *number));
+        let roles = join_with_and(words, &roles.collect::<Vec<_>>());
         let parts = [("roles", roles.as_str()), ("title", &cluster.title)];
         sentences.push(words.with("box_around", &parts));
     }
 
     let dead: Vec<Actor> = scene.dead.iter().copied().collect();
     for actors in dead.chunk_by(|one, other| one.role == other.role) {
-        sentences.push(about(scene, "has_crashed", "have_crashed", actors));
+        sentences.push(sentence_about_actors(
+            scene,
+            "has_crashed",
+            "have_crashed",
+            actors,
+        ));
     }
 
     let isolated: Vec<Actor> = scene.isolated.iter().copied().collect();
     for actors in isolated.chunk_by(|one, other| one.role == other.role) {
-        sentences.push(about(scene, "stands_isolated", "stand_isolated", actors));
+        sentences.push(sentence_about_actors(
+            scene,
+            "stands_isolated",
+            "stand_isolated",
+            actors,
+        ));
     }
 
     if !scene.lit.is_empty() {
         let lit: Vec<Actor> = scene.lit.iter().copied().collect();
-        sentences.push(about(scene, "stands_out", "stand_out", &lit));
+        sentences.push(sentence_about_actors(
+            scene,
+            "stands_out",
+            "stand_out",
+            &lit,
+        ));
     }
 
     let mut text = String::new();
@@ -57,9 +72,20 @@ pub fn describe(scene: &Scene) -> String {
 }
 
 /// Returns a sentence about some actors. The keys name its template in the singular and the plural.
-fn about(scene: &Scene, one: &str, many: &str, actors: &[Actor]) -> String {
-    let name = if actors.len() == 1 { one } else { many };
-    scene.words.with(name, &[("who", &names(scene, actors))])
+fn sentence_about_actors(
+    scene: &Scene,
+    singular_key: &str,
+    plural_key: &str,
+    actors: &[Actor],
+) -> String {
+    let key = if actors.len() == 1 {
+        singular_key
+    } else {
+        plural_key
+    };
+    scene
+        .words
+        .with(key, &[("who", &list_actor_names(scene, actors))])
 }
 
 /// Describes the events of the story in order, with the sentences of the protocol.
@@ -72,8 +98,8 @@ pub fn story(play: &Play) -> Vec<Moment> {
     );
 
     // A run that breaks a claim stops there, whether or not there is a limit.
-    let is_whole = play.story.verdict.is_none();
-    let end = limit_reached(play, 0, &play.story.run).filter(|_| is_whole);
+    let has_no_verdict = play.story.verdict.is_none();
+    let end = limit_reached(play, 0, &play.story.run).filter(|_| has_no_verdict);
     if let (Some(last), Some(end)) = (story.last_mut(), end) {
         last.sentence.push(' ');
         last.sentence.push_str(&end);
@@ -82,10 +108,10 @@ pub fn story(play: &Play) -> Vec<Moment> {
 }
 
 /// Returns a sentence that says so if a run has ended only because of a limit in the protocol.
-pub fn limit_reached(play: &Play, timing: usize, run: &Timeline) -> Option<String> {
-    let nth = limit::reached(play.stage(timing), run)?;
-    let name = play.program.limits[nth].0.replace('_', " ");
-    let number = play.cluster.limits[nth].to_string();
+pub fn limit_reached(play: &Play, timing_index: usize, run: &Timeline) -> Option<String> {
+    let index = limit::reached(play.stage(timing_index), run)?;
+    let name = play.program.limits[index].0.replace('_', " ");
+    let number = play.cluster.limits[index].to_string();
     Some(
         play.words
             .with("limit_reached", &[("limit", &name), ("n", &number)]),
@@ -94,7 +120,7 @@ pub fn limit_reached(play: &Play, timing: usize, run: &Timeline) -> Option<Strin
 
 /// Returns the name of an actor for readers: `acceptor 2`, `Käufer 2` or `Alice`. It has to agree
 /// with the names in the sentences of a protocol.
-fn name(scene: &Scene, actor: Actor) -> String {
+fn actor_display_name(scene: &Scene, actor: Actor) -> String {
     if let Some(name) = scene.still.names.get(&actor) {
         return name.clone();
     }
@@ -106,7 +132,7 @@ fn name(scene: &Scene, actor: Actor) -> String {
     }
 
     let name = role_name(scene, role, 1);
-    if is_unique(scene, role, *count) {
+    if is_proper_name(scene, role, *count) {
         name
     } else {
         format!("{name} {}", actor.number)
@@ -114,13 +140,13 @@ fn name(scene: &Scene, actor: Actor) -> String {
 }
 
 /// Whether a role has a display name and only one actor, so that it reads "Alice", not "1 Alice".
-fn is_unique(scene: &Scene, role: &str, number: u8) -> bool {
-    number == 1 && scene.cast.called.contains_key(role)
+fn is_proper_name(scene: &Scene, role: &str, n_actors: u8) -> bool {
+    n_actors == 1 && scene.cast.called.contains_key(role)
 }
 
 /// Describes an actor by its name and its state: `server 1, crashed`.
 pub fn label(scene: &Scene, actor: Actor) -> String {
-    let mut label = name(scene, actor);
+    let mut label = actor_display_name(scene, actor);
     if scene.dead.contains(&actor) {
         label.push_str(&format!(", {}", scene.words.of("crashed")));
     }
@@ -136,48 +162,48 @@ pub fn label(scene: &Scene, actor: Actor) -> String {
 
     if let Some(registers) = scene.registers.get(&actor) {
         label.push_str(": ");
-        label.push_str(&in_words(registers));
+        label.push_str(&describe_registers(registers));
     }
 
     label
 }
 
 /// Returns the sentence that lists the cast and the messages in flight.
-fn who(scene: &Scene) -> String {
+fn describe_cast(scene: &Scene) -> String {
     let mut all = Vec::new();
     for (role, number) in &scene.cast.roles {
-        all.push(counted(scene, role, *number));
+        all.push(count_with_role_name(scene, role, *number));
     }
 
     for Flight {
         from, to, label, ..
     } in &scene.still.flights
     {
-        let from = name(scene, *from);
-        let to = name(scene, *to);
+        let from = actor_display_name(scene, *from);
+        let to = actor_display_name(scene, *to);
         let parts = [("message", label.as_str()), ("from", &from), ("to", &to)];
         all.push(scene.words.with("message_between", &parts));
     }
 
-    let cast = list(&scene.words, &all);
+    let cast = join_with_and(&scene.words, &all);
     scene.words.with("shows", &[("cast", &cast)])
 }
 
-fn counted(scene: &Scene, role: &str, number: u8) -> String {
-    let name = role_name(scene, role, number);
-    if is_unique(scene, role, number) {
+fn count_with_role_name(scene: &Scene, role: &str, n_actors: u8) -> String {
+    let name = role_name(scene, role, n_actors);
+    if is_proper_name(scene, role, n_actors) {
         name
     } else {
-        format!("{number} {name}")
+        format!("{n_actors} {name}")
     }
 }
 
 /// Returns the name of a role for readers, in the singular or the plural.
-pub fn role_name(scene: &Scene, role: &str, number: u8) -> String {
+pub fn role_name(scene: &Scene, role: &str, n_actors: u8) -> String {
     if let Some(RoleName { one, many, .. }) = scene.cast.called.get(role) {
-        return if number == 1 { one } else { many }.clone();
+        return if n_actors == 1 { one } else { many }.clone();
     }
-    if number == 1 {
+    if n_actors == 1 {
         return role.to_string();
     }
 
@@ -188,7 +214,7 @@ pub fn role_name(scene: &Scene, role: &str, number: u8) -> String {
         .unwrap_or_else(|| plural(role))
 }
 
-fn in_words(registers: &[ShownRegister]) -> String {
+fn describe_registers(registers: &[ShownRegister]) -> String {
     registers
         .iter()
         .map(|register| format!("{} {}", register.name, register.value))
@@ -197,28 +223,32 @@ fn in_words(registers: &[ShownRegister]) -> String {
 }
 
 /// Lists actors by name, or as `every acceptor` if they are all actors of their role.
-fn names(scene: &Scene, actors: &[Actor]) -> String {
-    let mut words = Vec::new();
+fn list_actor_names(scene: &Scene, actors: &[Actor]) -> String {
+    let mut phrases = Vec::new();
 
-    for (nth, (role, number)) in scene.cast.roles.iter().enumerate() {
+    for (role_index, (role, number)) in scene.cast.roles.iter().enumerate() {
         let members: Vec<Actor> = actors
             .iter()
-            .filter(|actor| actor.role == nth)
+            .filter(|actor| actor.role == role_index)
             .copied()
             .collect();
         if members.len() > 1 && members.len() == usize::from(*number) {
             let role = role_name(scene, role, 1);
-            words.push(scene.words.with("every", &[("role", &role)]));
+            phrases.push(scene.words.with("every", &[("role", &role)]));
         } else {
-            words.extend(members.into_iter().map(|actor| name(scene, actor)));
+            phrases.extend(
+                members
+                    .into_iter()
+                    .map(|actor| actor_display_name(scene, actor)),
+            );
         }
     }
 
-    list(&scene.words, &words)
+    join_with_and(&scene.words, &phrases)
 }
 
-fn list(words: &Words, all: &[String]) -> String {
-    match all {
+fn join_with_and(words: &Words, items: &[String]) -> String {
+    match items {
         [] => words.of("nobody").to_string(),
         [one] => one.clone(),
         [first @ .., last] => words.with("and", &[("first", &first.join(", ")), ("last", last)]),

@@ -27,17 +27,17 @@ const CRASHED_MS: u32 = 4_000;
 /// clicks for each, encoded as in links.
 pub fn find(play: &Play, endings: &BTreeMap<String, u64>) -> BTreeMap<String, String> {
     let mut runs: BTreeMap<String, (usize, String)> = BTreeMap::new();
-    let mut endless = 0;
+    let mut n_endless = 0;
 
-    for nth in 0..TRIES {
+    for attempt in 0..TRIES {
         // Each attempt has a generator of its own, so the result is the same in every build. The
         // rest of the key is arbitrary, but the runs in pages and in `.checks` depend on it.
-        let mut chance = Stream::new([nth, 0, 0, 11]);
-        let timing = nth as usize % play.timings.len();
+        let mut rng = Stream::new([attempt, 0, 0, 11]);
+        let timing = attempt as usize % play.timings.len();
 
         let clicks = match play.drive {
-            Drive::Auto => Some(automatic(play, nth, &mut chance)),
-            Drive::Step => stepped(play, timing, &mut chance),
+            Drive::Auto => Some(random_clicks_for_auto_drive(play, attempt, &mut rng)),
+            Drive::Step => random_clicks_for_step_drive(play, timing, &mut rng),
             // Such a run ends wherever its reader stops.
             Drive::Network(_) => None,
         };
@@ -48,8 +48,8 @@ pub fn find(play: &Play, endings: &BTreeMap<String, u64>) -> BTreeMap<String, St
         });
 
         let Some((clicks, run)) = run else {
-            endless += 1;
-            if endless == ENDLESS_MAX && runs.is_empty() {
+            n_endless += 1;
+            if n_endless == ENDLESS_MAX && runs.is_empty() {
                 break;
             }
             continue;
@@ -75,7 +75,8 @@ pub fn find(play: &Play, endings: &BTreeMap<String, u64>) -> BTreeMap<String, St
 /// Replays an encoded run and returns its outcome, or `None` if it is not a run of this scene.
 pub fn of(play: &Play, run: &str) -> Option<String> {
     let (timing, clicks) = link::read(run)?;
-    if timing >= play.timings.len() || !clicks.iter().all(|click| fits(play, click.act)) {
+    if timing >= play.timings.len() || !clicks.iter().all(|click| has_valid_actors(play, click.act))
+    {
         return None;
     }
 
@@ -84,7 +85,7 @@ pub fn of(play: &Play, run: &str) -> Option<String> {
 }
 
 /// Whether the click is about actors of this scene.
-fn fits(play: &Play, act: Act) -> bool {
+fn has_valid_actors(play: &Play, act: Act) -> bool {
     let is_there = |actor: ActorId| actor.0 < play.cluster.size();
     match act {
         Act::Act(actor) | Act::Do(actor, _) | Act::Actor(_, actor) => is_there(actor),
@@ -96,12 +97,12 @@ fn fits(play: &Play, act: Act) -> bool {
 /// Draws the clicks of a run in which actors act by themselves. Every actor that acts by hand is
 /// clicked at some time. If readers may cause these faults, up to three actors crash and up to two
 /// are isolated, half of which are healed.
-fn automatic(play: &Play, nth: u32, chance: &mut Stream) -> Vec<Click> {
+fn random_clicks_for_auto_drive(play: &Play, attempt: u32, rng: &mut Stream) -> Vec<Click> {
     let mut clicks = Vec::new();
     for actor in play.cluster.actors() {
         if play.program.roles[play.cluster.role(actor)].acts_by_hand() {
-            let at = moment(ASKED_MS, chance);
-            let act = by_hand(play, actor, chance);
+            let at = random_time(ASKED_MS, rng);
+            let act = random_manual_action(play, actor, rng);
             clicks.push(Click { at, act });
         }
     }
@@ -111,31 +112,39 @@ fn automatic(play: &Play, nth: u32, chance: &mut Stream) -> Vec<Click> {
     let can = |fault| play.faults.has(fault) && !service.is_empty();
 
     // The number of crashes goes 0, 1, 2, 3 in blocks of 20 attempts, so the first ones have none.
-    let crashes = if can(Fault::Kill) { nth / 20 % 4 } else { 0 };
+    let crashes = if can(Fault::Kill) {
+        attempt / 20 % 4
+    } else {
+        0
+    };
 
     for _ in 0..crashes {
-        let actor = service[chance.below(service.len() as u32) as usize];
+        let actor = service[rng.below(service.len() as u32) as usize];
         let act = Act::Actor(Fault::Kill, actor);
         if clicks.iter().all(|click| click.act != act) {
-            let at = moment(CRASHED_MS, chance);
+            let at = random_time(CRASHED_MS, rng);
             clicks.push(Click { at, act });
         }
     }
 
     // Likewise 0, 1, 2 in blocks of 7. The periods, 80 and 21, have no common factor, so every
     // number of crashes meets every number of isolations.
-    let isolated = if can(Fault::Isolate) { nth / 7 % 3 } else { 0 };
+    let isolated = if can(Fault::Isolate) {
+        attempt / 7 % 3
+    } else {
+        0
+    };
 
     for _ in 0..isolated {
-        let actor = service[chance.below(service.len() as u32) as usize];
-        let at = moment(CRASHED_MS, chance);
+        let actor = service[rng.below(service.len() as u32) as usize];
+        let at = random_time(CRASHED_MS, rng);
         let act = Act::Actor(Fault::Isolate, actor);
         if clicks.iter().any(|click| click.act == act) {
             continue;
         }
 
         clicks.push(Click { at, act });
-        if chance.below(2) == 0 {
+        if rng.below(2) == 0 {
             clicks.push(Click {
                 at: at + CRASHED_MS,
                 act: Act::Actor(Fault::Heal, actor),
@@ -148,23 +157,23 @@ fn automatic(play: &Play, nth: u32, chance: &mut Stream) -> Vec<Click> {
 }
 
 /// Draws a time before `end_ms`. Times are multiples of 20 ms, which keeps links short.
-fn moment(end: u32, chance: &mut Stream) -> u32 {
-    chance.below(end / 20) * 20
+fn random_time(end_ms: u32, rng: &mut Stream) -> u32 {
+    rng.below(end_ms / 20) * 20
 }
 
 /// Draws a click on an actor. If the actor has a choice, this picks any of its actions by hand,
 /// whether or not that will be enabled.
-fn by_hand(play: &Play, actor: ActorId, chance: &mut Stream) -> Act {
+fn random_manual_action(play: &Play, actor: ActorId, rng: &mut Stream) -> Act {
     let role = &play.program.roles[play.cluster.role(actor)];
-    let mut all: Vec<usize> = (0..role.rules.len()).collect();
-    all.retain(|nth| role.rules[*nth].is_by_hand());
-    let Some(rule) = chance.one_of(&all).filter(|_| role.has_choices()) else {
+    let mut manual_rules: Vec<usize> = (0..role.rules.len()).collect();
+    manual_rules.retain(|nth| role.rules[*nth].is_by_hand());
+    let Some(rule) = rng.one_of(&manual_rules).filter(|_| role.has_choices()) else {
         return Act::Act(actor);
     };
 
     let has_parameter = role.rules[rule].choices().is_some();
     let nth = if has_parameter {
-        chance.below(play.cluster.size().into()) as usize
+        rng.below(play.cluster.size().into()) as usize
     } else {
         0
     };
@@ -172,15 +181,15 @@ fn by_hand(play: &Play, actor: ActorId, chance: &mut Stream) -> Act {
 }
 
 /// A run in progress, with the clicks so far.
-struct Attempt<'a> {
+struct RecordedRun<'a> {
     stage: Stage<'a>,
     timeline: Timeline,
     clicks: Vec<Click>,
 }
 
-impl Attempt<'_> {
+impl RecordedRun<'_> {
     /// Clicks at the current time. Returns `None` if the run stops with an error.
-    fn click(&mut self, act: Act) -> Option<()> {
+    fn record_click(&mut self, act: Act) -> Option<()> {
         let at = self.timeline.now;
         self.clicks.push(Click { at, act });
         self.timeline.click(self.stage, act).ok()?;
@@ -192,9 +201,13 @@ impl Attempt<'_> {
 /// if proposers act first, they outbid each other. It also draws how many messages are lost if
 /// readers may drop them (none, half, or all), and whether messages are duplicated and actors
 /// isolated now and then, if readers may do that.
-fn stepped(play: &Play, timing: usize, chance: &mut Stream) -> Option<Vec<Click>> {
-    let stage = play.stage(timing);
-    let mut run = Attempt {
+fn random_clicks_for_step_drive(
+    play: &Play,
+    timing_index: usize,
+    rng: &mut Stream,
+) -> Option<Vec<Click>> {
+    let stage = play.stage(timing_index);
+    let mut run = RecordedRun {
         stage,
         timeline: Timeline::open(stage).ok()?,
         clicks: Vec::new(),
@@ -202,26 +215,26 @@ fn stepped(play: &Play, timing: usize, chance: &mut Stream) -> Option<Vec<Click>
 
     let roles = play.program.roles.len();
     // A weight is 1, 4, 16 or 64.
-    let eager: Vec<u32> = (0..roles).map(|_| 1 << (2 * chance.below(4))).collect();
+    let role_weights: Vec<u32> = (0..roles).map(|_| 1 << (2 * rng.below(4))).collect();
 
-    let lost = if play.faults.has(Fault::Drop) {
-        chance.below(3)
+    let loss_in_halves = if play.faults.has(Fault::Drop) {
+        rng.below(3)
     } else {
         0
     };
 
-    let copies = play.faults.has(Fault::Duplicate) && chance.below(2) == 0;
-    let isolates = play.faults.has(Fault::Isolate) && chance.below(2) == 0;
+    let duplicates = play.faults.has(Fault::Duplicate) && rng.below(2) == 0;
+    let isolates = play.faults.has(Fault::Isolate) && rng.below(2) == 0;
 
     while run.clicks.len() < CLICKS_MAX {
         let mut faults = Vec::new();
-        if copies && chance.below(4) == 0 {
+        if duplicates && rng.below(4) == 0 {
             let flying = run.timeline.world.flying.first();
             faults.extend(flying.map(|it| Act::Message(Fault::Duplicate, it.from, it.to, it.nth)));
         }
 
-        if isolates && chance.below(4) == 0 {
-            let actor = ActorId(chance.below(play.cluster.size().into()) as u8);
+        if isolates && rng.below(4) == 0 {
+            let actor = ActorId(rng.below(play.cluster.size().into()) as u8);
             let is_cut_off = run.timeline.world.actors[actor].is_cut_off();
             let fault = if is_cut_off {
                 Fault::Heal
@@ -234,12 +247,12 @@ fn stepped(play: &Play, timing: usize, chance: &mut Stream) -> Option<Vec<Click>
         }
 
         for act in faults {
-            run.click(act)?;
+            run.record_click(act)?;
         }
 
         for message in run.timeline.world.flying.clone() {
-            if chance.below(2) < lost {
-                run.click(Act::Message(
+            if rng.below(2) < loss_in_halves {
+                run.record_click(Act::Message(
                     Fault::Drop,
                     message.from,
                     message.to,
@@ -249,27 +262,27 @@ fn stepped(play: &Play, timing: usize, chance: &mut Stream) -> Option<Vec<Click>
         }
         run.timeline.run_out(stage, Until::Rest).ok()?;
 
-        let mut able: Vec<ActorId> = play.cluster.actors().collect();
-        able.retain(|actor| matches!(run.timeline.could(stage, *actor), Ok(Some(_))));
-        if able.is_empty() {
+        let mut enabled: Vec<ActorId> = play.cluster.actors().collect();
+        enabled.retain(|actor| matches!(run.timeline.could(stage, *actor), Ok(Some(_))));
+        if enabled.is_empty() {
             return Some(run.clicks);
         }
 
-        let weight = |actor: ActorId| eager[usize::from(play.cluster.role(actor).0)];
-        let chosen = weighted(&able, weight, chance)?;
-        let all = run.timeline.offers(stage, chosen).ok()?;
-        run.click(chance.one_of(&all)?)?;
+        let weight = |actor: ActorId| role_weights[usize::from(play.cluster.role(actor).0)];
+        let chosen = pick_weighted_actor(&enabled, weight, rng)?;
+        let offers = run.timeline.offers(stage, chosen).ok()?;
+        run.record_click(rng.one_of(&offers)?)?;
     }
     None
 }
 
 /// Picks one of the actors at random, with a probability in proportion to its weight.
-fn weighted(
+fn pick_weighted_actor(
     actors: &[ActorId],
     weight: impl Fn(ActorId) -> u32,
-    chance: &mut Stream,
+    rng: &mut Stream,
 ) -> Option<ActorId> {
-    let mut drawn = chance.below(actors.iter().map(|actor| weight(*actor)).sum());
+    let mut drawn = rng.below(actors.iter().map(|actor| weight(*actor)).sum());
     for actor in actors {
         match drawn.checked_sub(weight(*actor)) {
             Some(rest) => drawn = rest,

@@ -34,48 +34,49 @@ impl Scene {
     }
 
     /// Applies the search results. It is an error if the scene asks for a run that does not exist.
-    pub fn take(&mut self, findings: &SceneFindings, diagnostics: &mut Diagnostics) {
+    pub fn take(&mut self, results: &SceneFindings, diagnostics: &mut Diagnostics) {
         let Some(play) = &mut self.play else { return };
-        if let Some(result) = &findings.own {
-            play.take(result, diagnostics);
+        if let Some(result) = &results.own {
+            play.apply_search_result(result, diagnostics);
         }
-        for (variant, result) in play.switches.iter_mut().zip(&findings.switches) {
+        for (variant, result) in play.switches.iter_mut().zip(&results.switches) {
             if let Some(result) = result {
-                variant.take_what_breaks(result);
+                variant.apply_variant_result(result);
             }
         }
 
-        for (scene, result) in play.turned.iter_mut().zip(&findings.turned) {
+        for (scene, result) in play.turned.iter_mut().zip(&results.turned) {
             if let (Some(variant), Some(result)) = (&mut scene.play, result) {
-                variant.take_what_breaks(result);
+                variant.apply_variant_result(result);
             }
         }
 
         // A story that ends with a `find` is incomplete until its search has run.
-        let is_told = findings.own.is_some() || play.find.as_ref().is_none_or(|it| it.is_dare);
-        if is_told {
-            play.judge_answers(&findings.answers, diagnostics);
+        let is_story_complete =
+            results.own.is_some() || play.find.as_ref().is_none_or(|it| it.is_dare);
+        if is_story_complete {
+            play.judge_answers(&results.answers, diagnostics);
         }
 
         // The runs that were found may show longer values and other messages than any before.
         if play.find.is_some() || !play.switches.is_empty() || !play.turned.is_empty() {
-            self.make_room();
+            self.reserve_space();
         }
     }
 }
 
 impl Play {
-    fn take(&mut self, result: &SearchResult, diagnostics: &mut Diagnostics) {
+    fn apply_search_result(&mut self, result: &SearchResult, diagnostics: &mut Diagnostics) {
         self.findings.outcomes = result.outcomes.clone();
         self.findings.endings = result.endings.clone();
 
         let Some(find) = &self.find else { return };
         if find.is_dare {
-            return self.take_dare(self.run_of(result).as_deref(), result);
+            return self.store_dare_solution(self.decode_found_run(result).as_deref(), result);
         }
 
-        let Some(run) = self.run_of(result) else {
-            diagnostics.push(not_found(self, find, result));
+        let Some(run) = self.decode_found_run(result) else {
+            diagnostics.push(run_not_found_error(self, find, result));
             return;
         };
 
@@ -86,21 +87,21 @@ impl Play {
 
     /// Applies the result for a variant: the claim that breaks, or the extent of the search if none
     /// does.
-    fn take_what_breaks(&mut self, result: &SearchResult) {
+    fn apply_variant_result(&mut self, result: &SearchResult) {
         let claim = result.broken_claim(&self.program);
-        self.findings.broken = what_breaks(self, result);
+        self.findings.broken = summarize_search_result(self, result);
         self.findings.holds = result.broken.is_empty();
         self.findings.is_of_states = claim.is_some_and(|it| self.program.claims[it].is_invariant());
 
         if self.find.is_some() {
             // A variant keeps `find` only for a dare, where readers look for the run themselves.
-            return self.take_dare(self.run_of(result).as_deref(), result);
+            return self.store_dare_solution(self.decode_found_run(result).as_deref(), result);
         }
 
         // There is nothing to show if the page cannot judge it, as when a goal is merely out of
         // reach.
         let before = self.story.clone();
-        let run = self.run_of(result);
+        let run = self.decode_found_run(result);
         let is_shown = run.is_some_and(|run| self.follow_moves(&run, None).is_ok());
 
         if !is_shown || self.story.verdict.is_none() {
@@ -110,14 +111,14 @@ impl Play {
     }
 
     /// Decodes the moves of the run in a search result, if it has one.
-    fn run_of(&self, result: &SearchResult) -> Option<Vec<Move>> {
+    fn decode_found_run(&self, result: &SearchResult) -> Option<Vec<Move>> {
         let run = moves::read(self.rules(), &self.searched(), self.drive, &result.run);
         run.filter(|run| !run.is_empty())
     }
 }
 
 /// Describes for readers which claim is broken, or how much was searched without breaking one.
-fn what_breaks(play: &Play, result: &SearchResult) -> String {
+fn summarize_search_result(play: &Play, result: &SearchResult) -> String {
     let (words, program) = (&play.words, &play.program);
     let holds = |name| words.counted(name, result.states, &grouped(result.states));
 
@@ -145,7 +146,7 @@ fn what_breaks(play: &Play, result: &SearchResult) -> String {
 }
 
 /// Returns the error for a `find` whose search has produced no run.
-fn not_found(play: &Play, find: &Find, result: &SearchResult) -> Diagnostic {
+fn run_not_found_error(play: &Play, find: &Find, result: &SearchResult) -> Diagnostic {
     let (name, claim) = (&find.name, &play.program.claims[find.claim]);
     let is_goal = claim.kind == ClaimKind::Goal;
     let is_at_start = (is_goal || claim.is_invariant())

@@ -25,15 +25,15 @@ pub fn frames(scene: &Scene, play: &Play) -> Vec<KeyFrame> {
     let mut world = play.opening.clone();
     let beats = 0..play.story.beats.len();
     beats
-        .map(|nth| frame(scene, play, nth, &mut world))
+        .map(|index| build_key_frame(scene, play, index, &mut world))
         .collect()
 }
 
 /// Returns the key frame of a beat, and advances `world` from the start of the beat to its end.
-fn frame(scene: &Scene, play: &Play, nth: usize, world: &mut World) -> KeyFrame {
+fn build_key_frame(scene: &Scene, play: &Play, beat_index: usize, world: &mut World) -> KeyFrame {
     let mut travelled = BTreeMap::new();
 
-    for event in play.story.events_of(nth) {
+    for event in play.story.events_of(beat_index) {
         let ends = matches!(event.step, Step::Deliver(_) | Step::Message(Fault::Drop, _));
         if let Some(envelope) = event.happened.envelope.as_ref().filter(|_| ends) {
             let fate = if event.happened.lost {
@@ -41,17 +41,20 @@ fn frame(scene: &Scene, play: &Play, nth: usize, world: &mut World) -> KeyFrame 
             } else {
                 Fate::Arrived
             };
-            travelled.insert(envelope.id, flight(scene, play, envelope, fate));
+            travelled.insert(envelope.id, envelope_to_flight(scene, play, envelope, fate));
         }
         // This cannot fail: the same steps have been applied when the story was built.
         let _ = world.apply(play.rules(), event.step);
     }
     for envelope in &world.flying {
-        travelled.insert(envelope.id, flight(scene, play, envelope, Fate::OnItsWay));
+        travelled.insert(
+            envelope.id,
+            envelope_to_flight(scene, play, envelope, Fate::OnItsWay),
+        );
     }
 
     let history = scene.history.clone().map(|history| History {
-        now: play.story.times.ends[nth],
+        now: play.story.times.ends[beat_index],
         ..history
     });
     KeyFrame {
@@ -63,7 +66,12 @@ fn frame(scene: &Scene, play: &Play, nth: usize, world: &mut World) -> KeyFrame 
     }
 }
 
-fn flight(scene: &Scene, play: &Play, envelope: &Envelope, fate: Fate) -> Option<Flight> {
+fn envelope_to_flight(
+    scene: &Scene,
+    play: &Play,
+    envelope: &Envelope,
+    fate: Fate,
+) -> Option<Flight> {
     Some(Flight {
         from: play.actor(&scene.cast, envelope.from)?,
         to: play.actor(&scene.cast, envelope.to)?,

@@ -30,23 +30,23 @@ pub fn deal(scenes: &mut [Scene]) {
         let are_numbers = answers.iter().all(|it| it.say.value.starts_with(is_digit));
 
         // A list of numbers can only be reversed, so its two cards stand for the two halves.
-        let places = if are_numbers { 2 } else { answers.len() };
-        let left = cards.entry(places).or_default();
-        if left.is_empty() {
-            *left = shuffled(places, name);
+        let n_positions = if are_numbers { 2 } else { answers.len() };
+        let deck = cards.entry(n_positions).or_default();
+        if deck.is_empty() {
+            *deck = seeded_permutation(n_positions, name);
         }
-        let card = left.pop();
+        let card = deck.pop();
 
         // No answer is right until the search that decides it has run.
         let right = answers.iter().position(|it| it.is_right == Some(true));
-        let (Some(place), Some(right)) = (card, right) else {
+        let (Some(position), Some(right)) = (card, right) else {
             continue;
         };
 
         if !are_numbers {
             let right = answers.remove(right);
-            answers.insert(place, right);
-        } else if (2 * right >= answers.len()) != (place == 1) {
+            answers.insert(position, right);
+        } else if (2 * right >= answers.len()) != (position == 1) {
             answers.reverse();
         }
     }
@@ -57,15 +57,15 @@ fn is_digit(letter: char) -> bool {
 }
 
 /// Returns a permutation of `0..count` that depends only on `seed`.
-fn shuffled(count: usize, name: &str) -> Vec<usize> {
+fn seeded_permutation(count: usize, seed: &str) -> Vec<usize> {
     let mut numbers: Vec<usize> = (0..count).collect();
-    numbers.sort_by_cached_key(|nth| <[u8; 32]>::from(Sha256::digest(format!("{name} {nth}"))));
+    numbers.sort_by_cached_key(|index| <[u8; 32]>::from(Sha256::digest(format!("{seed} {index}"))));
     numbers
 }
 
 impl Play {
     /// Returns the world at the end of the story.
-    pub(super) fn last_world(&self) -> World {
+    pub(super) fn world_after_story(&self) -> World {
         let mut world = self.opening.clone();
         for event in self.story.events() {
             // This cannot fail: the same steps have been applied when the story was built.
@@ -78,7 +78,7 @@ impl Play {
     /// has the finished searches for the claims that answers depend on.
     pub(super) fn judge_answers(
         &mut self,
-        searched: &[(ClaimId, SearchResult)],
+        results: &[(ClaimId, SearchResult)],
         diagnostics: &mut Diagnostics,
     ) {
         let Some(first) = self.answers.first() else {
@@ -97,46 +97,46 @@ impl Play {
             return;
         }
 
-        let place = first.say.place.clone();
-        let world = self.last_world();
-        let judged = self
+        let span = first.say.place.clone();
+        let world = self.world_after_story();
+        let verdicts = self
             .answers
             .iter()
-            .map(|answer| self.judge(answer, &world, searched, diagnostics));
-        let Some(judged) = judged.collect::<Option<Vec<Option<bool>>>>() else {
+            .map(|answer| self.judge_answer(answer, &world, results, diagnostics));
+        let Some(verdicts) = verdicts.collect::<Option<Vec<Option<bool>>>>() else {
             return;
         };
 
-        for (answer, is_right) in self.answers.iter_mut().zip(&judged) {
+        for (answer, is_right) in self.answers.iter_mut().zip(&verdicts) {
             answer.is_right = *is_right;
         }
 
         let right = self.answers.iter().filter(|it| it.is_right == Some(true));
-        let mistake = match right.collect::<Vec<_>>().as_slice() {
+        let error = match right.collect::<Vec<_>>().as_slice() {
             [_] => return,
             // One that has not been searched yet may turn out to be right.
-            [] if judged.contains(&None) => return,
-            [] => Diagnostic::mistake(place, "none of these answers is right"),
+            [] if verdicts.contains(&None) => return,
+            [] => Diagnostic::mistake(span, "none of these answers is right"),
             [first, others @ ..] => {
-                let place = first.say.place.clone();
-                let mut mistake = Diagnostic::mistake(place, "several of these answers are right");
+                let span = first.say.place.clone();
+                let mut error = Diagnostic::mistake(span, "several of these answers are right");
                 for other in others {
-                    mistake = mistake.also(other.say.place.clone(), "this one, too");
+                    error = error.also(other.say.place.clone(), "this one, too");
                 }
-                mistake
+                error
             }
         };
 
-        diagnostics.push(mistake.help(self.what_decides(&world)));
+        diagnostics.push(error.help(self.help_with_deciding_values(&world)));
     }
 
     /// Whether an answer is right. Returns `Some(None)` if its search has not run yet, and `None`
     /// after an error.
-    fn judge(
+    fn judge_answer(
         &self,
         answer: &Answer,
         world: &World,
-        searched: &[(ClaimId, SearchResult)],
+        results: &[(ClaimId, SearchResult)],
         diagnostics: &mut Diagnostics,
     ) -> Option<Option<bool>> {
         if let RightIf::Holds(condition) = &answer.right_if {
@@ -155,7 +155,7 @@ impl Play {
         }
 
         let claim = answer.asks_search()?;
-        let Some((_, result)) = searched.iter().find(|(of, _)| *of == claim) else {
+        let Some((_, result)) = results.iter().find(|(of, _)| *of == claim) else {
             return Some(None);
         };
 
@@ -177,7 +177,7 @@ impl Play {
     }
 
     /// Returns the help for a wrong number of right answers, with the values that decide them.
-    fn what_decides(&self, world: &World) -> String {
+    fn help_with_deciding_values(&self, world: &World) -> String {
         let mut registers = BTreeSet::new();
 
         for answer in &self.answers {

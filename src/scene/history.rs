@@ -57,7 +57,7 @@ impl History {
     /// Builds the diagram of the whole story.
     pub fn of(cast: &Cast, play: &Play) -> History {
         let moments: BTreeSet<u32> = play.story.events().iter().map(|event| event.at).collect();
-        let mut history = History {
+        let mut diagram = History {
             moments: moments.into_iter().collect(),
             // Later than every event, but before `u32::MAX`, which the drawing uses for "never".
             now: u32::MAX - 1,
@@ -65,29 +65,29 @@ impl History {
         };
 
         let mut world = play.opening.clone();
-        let mut held: Vec<Vec<String>> = vec![Vec::new(); world.actors.len()];
+        let mut last_values: Vec<Vec<String>> = vec![Vec::new(); world.actors.len()];
         for id in play.cluster.actors() {
             let Some(actor) = play.actor(cast, id) else {
                 continue;
             };
 
-            let holds = changed(&mut held[usize::from(id.0)], play, &world, id);
-            history.marks.push(Mark {
+            let holds = take_changed_values(&mut last_values[usize::from(id.0)], play, &world, id);
+            diagram.marks.push(Mark {
                 actor,
                 at: None,
                 holds,
             });
 
             if !world.actors[id].alive {
-                history.turns.push((actor, 0, false));
+                diagram.turns.push((actor, 0, false));
             }
         }
 
         let ends = ends(play);
         for envelope in &world.flying {
-            history
+            diagram
                 .letters
-                .extend(letter(cast, play, &ends, envelope, None));
+                .extend(message_arrow(cast, play, &ends, envelope, None));
         }
 
         for event in play.story.events() {
@@ -95,8 +95,8 @@ impl History {
 
             for envelope in &world.flying {
                 if event.happened.sent.contains(&envelope.id) {
-                    let letter = letter(cast, play, &ends, envelope, Some(event.at));
-                    history.letters.extend(letter);
+                    let letter = message_arrow(cast, play, &ends, envelope, Some(event.at));
+                    diagram.letters.extend(letter);
                 }
             }
 
@@ -108,11 +108,12 @@ impl History {
             match event.step {
                 Step::Actor(fault @ (Fault::Kill | Fault::Restart), _) => {
                     let is_up = fault == Fault::Restart;
-                    history.turns.push((actor, event.at, is_up));
+                    diagram.turns.push((actor, event.at, is_up));
                 }
                 Step::Deliver(_) | Step::Act(_) | Step::Do(..) if !event.happened.lost => {
-                    let holds = changed(&mut held[usize::from(id.0)], play, &world, id);
-                    history.mark(Mark {
+                    let holds =
+                        take_changed_values(&mut last_values[usize::from(id.0)], play, &world, id);
+                    diagram.add_mark(Mark {
                         actor,
                         at: Some(event.at),
                         holds,
@@ -121,12 +122,12 @@ impl History {
                 _ => {}
             }
         }
-        history
+        diagram
     }
 
     /// Adds a mark. The events of an actor at the same time share one, with the last values that
     /// changed.
-    fn mark(&mut self, mark: Mark) {
+    fn add_mark(&mut self, mark: Mark) {
         let mut before = self.marks.iter_mut().rev();
         match before.find(|it| it.actor == mark.actor && it.at == mark.at) {
             Some(known) if !mark.holds.is_empty() => *known = mark,
@@ -137,7 +138,7 @@ impl History {
 }
 
 /// Returns the arrow of a message, if both its sender and its receiver are in the picture.
-fn letter(
+fn message_arrow(
     cast: &Cast,
     play: &Play,
     ends: &Ends,
@@ -175,18 +176,23 @@ pub fn ends(play: &Play) -> Ends {
 
 /// Lists the values of an actor that differ from `last_values`, except empty ones, and updates
 /// `last_values`.
-fn changed(held: &mut Vec<String>, play: &Play, world: &World, id: ActorId) -> String {
+fn take_changed_values(
+    last_values: &mut Vec<String>,
+    play: &Play,
+    world: &World,
+    id: ActorId,
+) -> String {
     let mut now = Vec::new();
     let mut new = Vec::new();
 
-    for (nth, one) in registers(play, world, id).iter().enumerate() {
-        let value = with_dashes(&one.value);
-        if value != "–" && held.get(nth) != Some(&value) {
+    for (index, register) in registers(play, world, id).iter().enumerate() {
+        let value = with_dashes(&register.value);
+        if value != "–" && last_values.get(index) != Some(&value) {
             new.push(value.clone());
         }
         now.push(value);
     }
 
-    *held = now;
+    *last_values = now;
     new.join(" · ")
 }

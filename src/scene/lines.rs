@@ -17,10 +17,10 @@ pub struct Sentence {
 }
 
 /// A sentence in the source.
-struct Line {
+struct SourceSentence {
     sentence: Sentence,
     /// Its span, from `{` to `}`.
-    place: Place,
+    span: Place,
     /// The span of the key `say` with its value.
     say: Place,
     /// The spans of the keys other than `say`, `do` and `until`, such as `look`.
@@ -29,23 +29,23 @@ struct Line {
 
 /// The spans of the keys of a scene.
 #[derive(Default)]
-struct Lines {
+struct SceneSource {
     /// Its story, sentence by sentence.
-    story: Vec<Line>,
+    story: Vec<SourceSentence>,
     /// The span of each key together with its value.
     keys: Vec<(String, Place)>,
 }
 
 /// Returns the sentences of a scene as they are written in the file.
 pub fn read(scene: &Scene) -> Vec<Sentence> {
-    lines(scene)
+    parse_scene_source(scene)
         .story
         .into_iter()
         .map(|line| line.sentence)
         .collect()
 }
 
-fn lines(scene: &Scene) -> Lines {
+fn parse_scene_source(scene: &Scene) -> SceneSource {
     let of_scene = |mut keys: Keys<'_>| {
         let mut scenes = keys
             .table("scene")
@@ -53,9 +53,13 @@ fn lines(scene: &Scene) -> Lines {
             .into_iter()
             .flatten();
         let (_, mut keys) = scenes.find(|(name, _)| name.value == scene.name)?;
-        Some(Lines {
+        Some(SceneSource {
             keys: keys.written(),
-            story: keys.tables("story").into_iter().filter_map(line).collect(),
+            story: keys
+                .tables("story")
+                .into_iter()
+                .filter_map(parse_source_sentence)
+                .collect(),
         })
     };
     // Errors have been reported when the scene was parsed.
@@ -64,7 +68,7 @@ fn lines(scene: &Scene) -> Lines {
         .unwrap_or_default()
 }
 
-fn line(mut keys: Keys<'_>) -> Option<Line> {
+fn parse_source_sentence(mut keys: Keys<'_>) -> Option<SourceSentence> {
     let place = keys.place().clone();
     let (says, others) = keys
         .written()
@@ -83,12 +87,12 @@ fn line(mut keys: Keys<'_>) -> Option<Line> {
         does: texts("do"),
         until: texts("until"),
     };
-    Some(Line {
+    Some(SourceSentence {
         sentence: Sentence {
             say: say.value,
             wording,
         },
-        place,
+        span: place,
         say: says.into_iter().next()?.1,
         others: others.into_iter().map(|(_, place)| place).collect(),
     })
@@ -104,28 +108,36 @@ pub type Edit = (Place, String);
 ///
 /// If the scene is written in a way that leaves no room for a list of sentences.
 pub fn write(scene: &Scene, story: &[Sentence]) -> Result<Edit, String> {
-    let lines = lines(scene);
+    let scene_source = parse_scene_source(scene);
     let source = &scene.place.source;
 
-    if let Some((place, start)) = lines.list("story") {
-        let text = list(&source.text, start..place.range.end, &lines.story, story);
+    if let Some((place, start)) = scene_source.list_span("story") {
+        let text = format_sentence_list(
+            &source.text,
+            start..place.range.end,
+            &scene_source.story,
+            story,
+        );
         let key = &source.text[place.range.start..start];
         return Ok((place.clone(), format!("{key}{text}")));
     }
-    if !lines.story.is_empty() {
+    if !scene_source.story.is_empty() {
         return Err("write the story as a list first: `story = [ … ]`".to_string());
     }
 
     // The story replaces the demo, or the run that a search has found.
-    if let Some(told) = lines.key("demo").or(lines.key("find")) {
-        return Ok((told.clone(), new(story)));
+    if let Some(old_key) = scene_source
+        .key_span("demo")
+        .or(scene_source.key_span("find"))
+    {
+        return Ok((old_key.clone(), new(story)));
     }
-    lines.insert(scene, &new(story))
+    scene_source.edit_to_append_line(scene, &new(story))
 }
 
 /// Formats the key `story` with these sentences.
 pub fn new(story: &[Sentence]) -> String {
-    format!("story = {}", list("", 0..0, &[], story))
+    format!("story = {}", format_sentence_list("", 0..0, &[], story))
 }
 
 /// Returns the edit that sets `without` or `with` to these labels, or `None` if there is nothing to
@@ -135,22 +147,24 @@ pub fn new(story: &[Sentence]) -> String {
 ///
 /// If the scene is written in a way that leaves no room for it.
 pub fn write_labels(scene: &Scene, key: &str, labels: &[String]) -> Result<Option<Edit>, String> {
-    let lines = lines(scene);
+    let scene_source = parse_scene_source(scene);
     let labels: Vec<String> = labels.iter().map(|label| quoted(label)).collect();
     let list = format!("[{}]", labels.join(", "));
-    match lines.list(key) {
+    match scene_source.list_span(key) {
         Some((place, start)) => {
             let key = &place.source.text[place.range.start..start];
             Ok(Some((place.clone(), format!("{key}{list}"))))
         }
         None if labels.is_empty() => Ok(None),
-        None => lines.insert(scene, &format!("{key} = {list}")).map(Some),
+        None => scene_source
+            .edit_to_append_line(scene, &format!("{key} = {list}"))
+            .map(Some),
     }
 }
 
-impl Lines {
+impl SceneSource {
     /// Returns the span of a key with its value.
-    fn key(&self, name: &str) -> Option<&Place> {
+    fn key_span(&self, name: &str) -> Option<&Place> {
         self.keys
             .iter()
             .find(|(known, _)| known == name)
@@ -158,14 +172,14 @@ impl Lines {
     }
 
     /// Returns the span of a key with its list, and the offset of the list's `[`.
-    fn list(&self, name: &str) -> Option<(&Place, usize)> {
-        let place = self.key(name)?;
+    fn list_span(&self, name: &str) -> Option<(&Place, usize)> {
+        let place = self.key_span(name)?;
         let start = place.source.text[place.range.clone()].find('[')?;
         Some((place, place.range.start + start))
     }
 
     /// Returns the edit that adds a line after the last key of the scene.
-    fn insert(&self, scene: &Scene, line: &str) -> Result<Edit, String> {
+    fn edit_to_append_line(&self, scene: &Scene, line: &str) -> Result<Edit, String> {
         let source = &scene.place.source;
         let last = self.keys.iter().map(|(_, place)| place.range.end).max();
         let rest = last.map(|last| source.text[last..].lines().next().unwrap_or_default());
@@ -187,48 +201,56 @@ impl Lines {
 
 /// Formats a list of sentences to replace the one at `old_range`. The text between two neighbours
 /// of the old list, such as a comment, is kept if they are still neighbours.
-fn list(text: &str, value: Range<usize>, old: &[Line], story: &[Sentence]) -> String {
+fn format_sentence_list(
+    text: &str,
+    old_range: Range<usize>,
+    old: &[SourceSentence],
+    story: &[Sentence],
+) -> String {
     let mut list = String::from("[");
     // The end of the last old sentence that was reused, and the index of its old successor.
-    let mut end = value.start + 1;
+    let mut end = old_range.start + 1;
     let mut next = Some(0);
-    let mut left: Vec<usize> = (0..old.len()).collect();
+    let mut unused: Vec<usize> = (0..old.len()).collect();
 
-    for (nth, sentence) in story.iter().enumerate() {
-        let is_it = |at: &usize| old[*at].sentence.say == sentence.say;
-        let known = left.iter().position(is_it).map(|at| left.remove(at));
-        match known.map(|at| &old[at].place.range) {
+    for (index, sentence) in story.iter().enumerate() {
+        let has_same_text = |old_index: &usize| old[*old_index].sentence.say == sentence.say;
+        let known = unused
+            .iter()
+            .position(has_same_text)
+            .map(|old_index| unused.remove(old_index));
+        match known.map(|old_index| &old[old_index].span.range) {
             Some(place) if known == next => list.push_str(&text[end..place.start]),
-            _ => list.push_str(if nth == 0 { "\n  " } else { ",\n  " }),
+            _ => list.push_str(if index == 0 { "\n  " } else { ",\n  " }),
         }
 
-        list.push_str(&match known.map(|at| &old[at]) {
-            Some(line) if line.sentence == *sentence => text[line.place.range.clone()].to_string(),
+        list.push_str(&match known.map(|old_index| &old[old_index]) {
+            Some(line) if line.sentence == *sentence => text[line.span.range.clone()].to_string(),
             Some(line) => {
                 let part = |place: &Place| text[place.range.clone()].to_string();
                 let others: Vec<String> = line.others.iter().map(part).collect();
-                table(part(&line.say), &sentence.wording, others)
+                format_sentence_table(part(&line.say), &sentence.wording, others)
             }
-            None => table(
+            None => format_sentence_table(
                 format!("say = {}", quoted(&sentence.say)),
                 &sentence.wording,
                 vec![],
             ),
         });
 
-        next = known.map(|at| at + 1);
-        end = known.map_or(end, |at| old[at].place.range.end);
+        next = known.map(|old_index| old_index + 1);
+        end = known.map_or(end, |old_index| old[old_index].span.range.end);
     }
 
     if !old.is_empty() && next == Some(old.len()) {
-        list + &text[end..value.end]
+        list + &text[end..old_range.end]
     } else {
         list + ",\n]"
     }
 }
 
 /// Formats a sentence as an inline table. `say` and `others` are keys with their values, as TOML.
-fn table(say: String, wording: &Wording, others: Vec<String>) -> String {
+fn format_sentence_table(say: String, wording: &Wording, others: Vec<String>) -> String {
     let does = [("do", &wording.does), ("until", &wording.until)]
         .into_iter()
         .filter(|(_, texts)| !texts.is_empty())

@@ -37,8 +37,8 @@ pub struct Linked {
 impl Linked {
     /// Whether its reader has done nothing but follow the story.
     pub fn is_told(&self) -> bool {
-        let left = self.clicks.first().map(|click| click.act);
-        left.is_none_or(|act| act == Act::Leave(0)) && self.clicks.len() <= 1
+        let first_act = self.clicks.first().map(|click| click.act);
+        first_act.is_none_or(|act| act == Act::Leave(0)) && self.clicks.len() <= 1
     }
 }
 
@@ -66,26 +66,26 @@ pub fn read_address(address: &str) -> Option<Linked> {
 }
 
 /// Encodes a run: the index of its seed among those of the scene, and its clicks.
-pub fn write(seed: usize, clicks: &[Click]) -> String {
-    let words: Vec<String> = clicks.iter().map(word).collect();
-    format!("{seed}/{}", words.join("."))
+pub fn write(seed_index: usize, clicks: &[Click]) -> String {
+    let words: Vec<String> = clicks.iter().map(encode_click).collect();
+    format!("{seed_index}/{}", words.join("."))
 }
 
-fn word(click: &Click) -> String {
-    let (letter, numbers) = written(click.act);
+fn encode_click(click: &Click) -> String {
+    let (letter, numbers) = encode_act(click.act);
     let numbers: Vec<String> = numbers.iter().map(u32::to_string).collect();
     format!("{}{letter}{}", click.at, numbers.join("-"))
 }
 
 /// Returns the letter and the numbers that stand for a click.
-fn written(act: Act) -> (char, Vec<u32>) {
+fn encode_act(act: Act) -> (char, Vec<u32>) {
     let id = |actor: ActorId| u32::from(actor.0);
-    let of = |position: usize| u32::try_from(position).expect("a protocol has fewer rules");
+    let to_u32 = |position: usize| u32::try_from(position).expect("a protocol has fewer rules");
 
     match act {
         Act::Act(actor) => ('a', vec![id(actor)]),
-        Act::Do(actor, Choice { rule, nth: 0 }) => ('d', vec![id(actor), of(rule)]),
-        Act::Do(actor, Choice { rule, nth }) => ('d', vec![id(actor), of(rule), of(nth)]),
+        Act::Do(actor, Choice { rule, nth: 0 }) => ('d', vec![id(actor), to_u32(rule)]),
+        Act::Do(actor, Choice { rule, nth }) => ('d', vec![id(actor), to_u32(rule), to_u32(nth)]),
         Act::Deliver(from, to, nth) => ('m', vec![id(from), id(to), nth]),
         Act::Leave(story) => ('l', vec![u32::from(story)]),
         Act::Actor(fault, actor) => (fault.row().letter, vec![id(actor)]),
@@ -94,27 +94,27 @@ fn written(act: Act) -> (char, Vec<u32>) {
 }
 
 /// Returns the click that a letter and its numbers stand for, if there is one.
-fn read_act(letter: char, numbers: &[u32]) -> Option<Act> {
+fn decode_act(letter: char, numbers: &[u32]) -> Option<Act> {
     Some(match (letter, numbers) {
-        ('a', &[who]) => Act::Act(actor(who)?),
-        ('d', &[who, rule]) => Act::Do(actor(who)?, choice(rule, 0)?),
-        ('d', &[who, rule, nth]) => Act::Do(actor(who)?, choice(rule, nth)?),
-        ('m', &[from, to, nth]) => Act::Deliver(actor(from)?, actor(to)?, nth),
+        ('a', &[who]) => Act::Act(decode_actor_id(who)?),
+        ('d', &[who, rule]) => Act::Do(decode_actor_id(who)?, decode_choice(rule, 0)?),
+        ('d', &[who, rule, nth]) => Act::Do(decode_actor_id(who)?, decode_choice(rule, nth)?),
+        ('m', &[from, to, nth]) => Act::Deliver(decode_actor_id(from)?, decode_actor_id(to)?, nth),
         ('l', &[story]) => Act::Leave(u8::try_from(story).ok()?),
-        (_, &[who]) => Act::Actor(fault(letter, Target::Actor)?, actor(who)?),
+        (_, &[who]) => Act::Actor(decode_fault(letter, Target::Actor)?, decode_actor_id(who)?),
         (_, &[from, to, nth]) => {
-            let fault = fault(letter, Target::Message)?;
-            Act::Message(fault, actor(from)?, actor(to)?, nth)
+            let fault = decode_fault(letter, Target::Message)?;
+            Act::Message(fault, decode_actor_id(from)?, decode_actor_id(to)?, nth)
         }
         _ => return None,
     })
 }
 
-fn actor(id: u32) -> Option<ActorId> {
+fn decode_actor_id(id: u32) -> Option<ActorId> {
     u8::try_from(id).ok().map(ActorId)
 }
 
-fn choice(rule: u32, nth: u32) -> Option<Choice> {
+fn decode_choice(rule: u32, nth: u32) -> Option<Choice> {
     Some(Choice {
         rule: usize::try_from(rule).ok()?,
         nth: usize::try_from(nth).ok()?,
@@ -122,7 +122,7 @@ fn choice(rule: u32, nth: u32) -> Option<Choice> {
 }
 
 /// Looks up a fault by its letter and by whether it happens to an actor or to a message.
-fn fault(letter: char, target: Target) -> Option<Fault> {
+fn decode_fault(letter: char, target: Target) -> Option<Fault> {
     let row = FAULTS
         .iter()
         .find(|row| row.letter == letter && row.target == target)?;
@@ -133,7 +133,7 @@ fn fault(letter: char, target: Target) -> Option<Fault> {
 pub fn read(text: &str) -> Option<(usize, Vec<Click>)> {
     let (seed, words) = text.split_once('/')?;
     let words = words.split('.').filter(|word| !word.is_empty());
-    let clicks: Option<Vec<Click>> = words.map(click).collect();
+    let clicks: Option<Vec<Click>> = words.map(decode_click).collect();
     Some((seed.parse().ok()?, clicks?))
 }
 
@@ -153,7 +153,7 @@ pub fn is_possible(play: &Play, click: &Click) -> bool {
 
     let could = match click.act {
         Act::Act(actor) => is_there(actor),
-        Act::Do(actor, choice) => is_there(actor) && is_action(play, actor, choice.rule),
+        Act::Do(actor, choice) => is_there(actor) && is_clickable_action(play, actor, choice.rule),
         Act::Actor(_, actor) => is_of_service(actor),
         Act::Message(_, from, to, _) | Act::Deliver(from, to, _) => is_there(from) && is_there(to),
         // The story is over after everything that happens in it, so its reader can always leave it.
@@ -164,7 +164,7 @@ pub fn is_possible(play: &Play, click: &Click) -> bool {
 }
 
 /// Whether a rule is an action that an actor performs when it is clicked.
-fn is_action(play: &Play, actor: ActorId, rule: usize) -> bool {
+fn is_clickable_action(play: &Play, actor: ActorId, rule: usize) -> bool {
     let rules = &play.program.roles[play.cluster.role(actor)].rules;
     match rules.get(rule).map(|rule| &rule.trigger) {
         Some(Trigger::Action { by_hand, .. }) => *by_hand || play.drive == Drive::Step,
@@ -172,15 +172,15 @@ fn is_action(play: &Play, actor: ActorId, rule: usize) -> bool {
     }
 }
 
-fn click(word: &str) -> Option<Click> {
-    let at = word.find(|character: char| !character.is_ascii_digit())?;
-    let (time, rest) = word.split_at(at);
+fn decode_click(word: &str) -> Option<Click> {
+    let letter_offset = word.find(|character: char| !character.is_ascii_digit())?;
+    let (time, rest) = word.split_at(letter_offset);
     let letter = rest.chars().next()?;
     let numbers = rest[letter.len_utf8()..]
         .split('-')
         .map(|number| number.parse().ok());
 
-    let act = read_act(letter, &numbers.collect::<Option<Vec<u32>>>()?)?;
+    let act = decode_act(letter, &numbers.collect::<Option<Vec<u32>>>()?)?;
     Some(Click {
         at: time.parse().ok()?,
         act,

@@ -99,7 +99,7 @@ pub struct Scene {
 impl Scene {
     /// Translates the texts in the picture. The registers of a scene that plays are left alone,
     /// because they are translated with its protocol.
-    pub fn translate(&mut self, translated: &dyn Fn(&str) -> String) {
+    pub fn translate(&mut self, translate_text: &dyn Fn(&str) -> String) {
         let titles = self.cluster.iter_mut().map(|cluster| &mut cluster.title);
         let texts = titles
             .chain(&mut self.description)
@@ -107,11 +107,11 @@ impl Scene {
             .chain(self.still.names.values_mut());
 
         for text in texts {
-            *text = translated(text);
+            *text = translate_text(text);
         }
 
         for flight in &mut self.still.flights {
-            flight.label = translated(&flight.label);
+            flight.label = translate_text(&flight.label);
         }
 
         if self.play.is_some() {
@@ -119,15 +119,15 @@ impl Scene {
         }
 
         for register in self.registers.values_mut().flatten() {
-            register.name = translated(&register.name);
-            register.value = translated(&register.value);
+            register.name = translate_text(&register.name);
+            register.value = translate_text(&register.value);
             register.form = ValueForm::Text(register.value.clone());
         }
     }
 
     /// Renders the Markdown of the story, the answers and the controls. `introductions` has the
     /// HTML that each protocol addresses to readers, by the name of the protocol.
-    pub fn typeset(&mut self, about: &BTreeMap<&str, String>, html: &mut ToHtml<'_>) {
+    pub fn typeset(&mut self, introductions: &BTreeMap<&str, String>, render: &mut ToHtml<'_>) {
         let Some(play) = &mut self.play else {
             return;
         };
@@ -135,19 +135,19 @@ impl Scene {
         for beat in &mut play.story.beats {
             let Some(say) = &beat.say else { continue };
             let text;
-            (beat.html, text) = html(say);
+            (beat.html, text) = render(say);
             beat.text = text.unwrap_or(std::mem::take(&mut beat.text));
         }
 
         for answer in &mut play.answers {
-            answer.html = html(&answer.say).0;
+            answer.html = render(&answer.say).0;
         }
         for text in play.controls.texts_mut() {
-            text.html = html(&text.source).0;
+            text.html = render(&text.source).0;
         }
 
-        let about = about.get(play.protocol.as_str());
-        play.about = about.cloned().unwrap_or_default();
+        let introductions = introductions.get(play.protocol.as_str());
+        play.about = introductions.cloned().unwrap_or_default();
     }
 }
 
@@ -176,7 +176,7 @@ pub enum ValueForm {
         /// The contents of the cells.
         items: Vec<String>,
         /// The maximum length of the list while the scene plays.
-        most: usize,
+        len_max: usize,
         /// The longest content of a cell.
         widest: String,
     },
@@ -185,7 +185,7 @@ pub enum ValueForm {
         /// Whether each of them is in the set.
         members: Vec<bool>,
         /// Whether the protocol compares their count with a majority.
-        asks_majority: bool,
+        shows_majority: bool,
     },
 }
 

@@ -20,11 +20,16 @@ const COMBINATIONS_MAX: usize = 30;
 pub type Combination = Vec<(Placed<String>, u32)>;
 
 /// Resolves the numbers that readers may change. Errors go to `reader`.
-pub(super) fn read(raw: &RawScene, play: &Play, cast: &Cast, reader: &Reader) -> Vec<Number> {
+pub(super) fn resolve_numbers(
+    raw: &RawScene,
+    play: &Play,
+    cast: &Cast,
+    reader: &Reader,
+) -> Vec<Number> {
     let numbers: Vec<Number> = raw
         .numbers
         .iter()
-        .filter_map(|(name, values)| number(name, values, play, cast, reader))
+        .filter_map(|(name, values)| resolve_number(name, values, play, cast, reader))
         .collect();
 
     let values = numbers.iter().map(|number| number.values.len());
@@ -40,7 +45,7 @@ pub(super) fn read(raw: &RawScene, play: &Play, cast: &Cast, reader: &Reader) ->
 }
 
 /// Resolves one entry of `numbers` to a role or a limit.
-fn number(
+fn resolve_number(
     name: &Placed<String>,
     values: &[Placed<u32>],
     play: &Play,
@@ -50,20 +55,20 @@ fn number(
     let limits = play.program.limits.iter().map(|(limit, _)| limit.as_str());
     let role = play.program.role(&name.value).zip(cast.role(&name.value));
 
-    let (shown, now) = if let Some((role, at)) = role {
-        let most = u32::from(ACTORS_OF_A_ROLE_MAX);
-        if let Some(wrong) = values.iter().find(|it| !(1..=most).contains(&it.value)) {
-            let message = format!("a cast has 1 to {most} actors per role");
-            return reader.mistake(&wrong.place, message, "remove it").none();
+    let (shown, now) = if let Some((role, index)) = role {
+        let n_max = u32::from(ACTORS_OF_A_ROLE_MAX);
+        if let Some(invalid) = values.iter().find(|it| !(1..=n_max).contains(&it.value)) {
+            let message = format!("a cast has 1 to {n_max} actors per role");
+            return reader.mistake(&invalid.place, message, "remove it").none();
         }
         let role = &play.program.roles[role];
         let called = role.called.as_ref().map(|called| &called.many);
         (
             called.unwrap_or(&role.plural).clone(),
-            cast.roles[at].1.into(),
+            cast.roles[index].1.into(),
         )
-    } else if let Some(at) = limits.clone().position(|limit| limit == name.value) {
-        let now = play.cluster.limits[at].unsigned_abs();
+    } else if let Some(index) = limits.clone().position(|limit| limit == name.value) {
+        let now = play.cluster.limits[index].unsigned_abs();
         (name.value.replace('_', " "), now)
     } else {
         let message = format!(
@@ -98,18 +103,18 @@ fn number(
 
 /// Builds a variant of the scene for each combination of its numbers. The first one that cannot be
 /// built is reported to `reader`.
-pub(super) fn turned(
+pub(super) fn build_number_variants(
     scene: &Scene,
-    read: impl Fn(&Combination, &Reader) -> Option<Scene>,
+    build_scene: impl Fn(&Combination, &Reader) -> Option<Scene>,
     reader: &Reader,
 ) -> Vec<Scene> {
     let Some(play) = &scene.play else {
         return Vec::new();
     };
 
-    let mut turned = Vec::new();
-    for combination in combinations(&play.numbers) {
-        let Some(mut other) = read(&combination, &Reader::new(&reader.source)) else {
+    let mut variants = Vec::new();
+    for combination in all_combinations(&play.numbers) {
+        let Some(mut other) = build_scene(&combination, &Reader::new(&reader.source)) else {
             let all = combination.iter().zip(&play.numbers);
             let mut new = all.filter(|((_, value), number)| *value != number.now);
             let ((name, value), _) = new.next().expect("the scene itself has been read");
@@ -137,23 +142,23 @@ pub(super) fn turned(
                 .collect();
             other.name = format!("{} with {}", scene.name, numbers.join(", "));
         }
-        turned.push(other);
+        variants.push(other);
     }
-    turned
+    variants
 }
 
 /// Returns the Cartesian product of the values of these numbers; empty if there are no numbers.
-fn combinations(numbers: &[Number]) -> Vec<Combination> {
+fn all_combinations(numbers: &[Number]) -> Vec<Combination> {
     let mut all = vec![Vec::new()];
     for Number { name, values, .. } in numbers {
-        let longer = all.iter().flat_map(|one: &Combination| {
+        let longer = all.iter().flat_map(|combination: &Combination| {
             values
                 .iter()
-                .map(|value| [&one[..], &[(name.clone(), *value)]].concat())
+                .map(|value| [&combination[..], &[(name.clone(), *value)]].concat())
         });
         all = longer.collect();
     }
-    all.retain(|one| !one.is_empty());
+    all.retain(|combination| !combination.is_empty());
     all
 }
 

@@ -17,7 +17,10 @@ use crate::scene::numbers;
 use crate::scene::play::{Findings, Play, Protocols};
 use crate::scene::schema::{RawCast, RawScene};
 use crate::scene::switches;
-use crate::scene::written::{budget, drive, faults, find, limits, timings};
+use crate::scene::written::{
+    resolve_budget, resolve_drive, resolve_faults, resolve_limits, resolve_run_query,
+    resolve_timings,
+};
 use crate::simulation::fault::{Fault, FaultSet};
 use crate::simulation::settle::Drive;
 use crate::simulation::timeline::{Act, Click, Stage, StoryTimes, Timeline};
@@ -38,7 +41,7 @@ pub(super) struct DeckContext<'a> {
     /// The words of its language.
     pub words: &'a Arc<Words>,
     /// The display names that it gives to roles.
-    pub called: &'a RoleNames,
+    pub role_names: &'a RoleNames,
 }
 
 /// Resolves the keys of one scene against its protocol.
@@ -72,9 +75,9 @@ impl PlayResolver<'_> {
             .build_without_variants()
         };
         (play.switches, play.returnable) =
-            switches::of(self.raw, &play, build_variant, self.reader);
-        play.switched = put_in(&play);
-        play.numbers = numbers::read(self.raw, &play, self.cast, self.reader);
+            switches::build_switch_variants(self.raw, &play, build_variant, self.reader);
+        play.switched = program_with_switchable_lines(&play);
+        play.numbers = numbers::resolve_numbers(self.raw, &play, self.cast, self.reader);
         Some(play)
     }
 
@@ -82,12 +85,12 @@ impl PlayResolver<'_> {
         let PlayResolver { raw, reader, .. } = self;
         let (whole, program) = self.resolve_program()?;
         let cluster = self.resolve_cluster(&program)?;
-        let drive = drive(raw, &program, reader);
-        let [whole, program] = [whole, program].map(|program| at_once(program, drive));
-        let faults = faults(raw, &program, reader);
-        let find = find(raw, &self.protocol.value, &program, reader);
-        let budget = budget(raw, reader);
-        let timings = timings(raw, reader);
+        let drive = resolve_drive(raw, &program, reader);
+        let [whole, program] = [whole, program].map(|program| adapt_to_drive(program, drive));
+        let faults = resolve_faults(raw, &program, reader);
+        let find = resolve_run_query(raw, &self.protocol.value, &program, reader);
+        let budget = resolve_budget(raw, reader);
+        let timings = resolve_timings(raw, reader);
 
         let rules = Rules {
             program: &program,
@@ -95,7 +98,7 @@ impl PlayResolver<'_> {
         };
         let dead = self.dead_actor_ids(rules);
         let Opening { start, demo, run } = self.run_start(&dead, rules, drive, &timings[0])?;
-        report_isolated(faults, &run.world, &start, &raw.start, reader);
+        check_isolated_can_heal(faults, &run.world, &start, &raw.start, reader);
 
         let mut play = Play {
             protocol: self.protocol.value.clone(),
@@ -103,8 +106,8 @@ impl PlayResolver<'_> {
             about: String::new(),
             words: self.deck.words.clone(),
             whole,
-            without: named(&raw.without),
-            with: named(&raw.with),
+            without: label_names(&raw.without),
+            with: label_names(&raw.with),
             changed: None,
             returnable: Vec::new(),
             switched: program.clone(),
@@ -118,11 +121,11 @@ impl PlayResolver<'_> {
             told: Vec::new(),
             budget,
             endings: raw.endings.as_ref().map(|word| word.value.clone()),
-            answers: answer::read(&raw.guess, &program, reader)?,
+            answers: answer::resolve_answers(&raw.guess, &program, reader)?,
             controls: Controls::resolve(raw, rules, &run, reader),
             cluster,
             program,
-            story: untold(run),
+            story: empty_story(run),
             findings: Findings::default(),
             switches: Vec::new(),
             numbers: Vec::new(),
@@ -130,9 +133,9 @@ impl PlayResolver<'_> {
         };
 
         if raw.story.is_empty() {
-            play.follow_demo(&demo, reader)?;
+            play.narrate_demo(&demo, reader)?;
         } else {
-            play.follow_story(&raw.story, reader)?;
+            play.solve_story(&raw.story, reader)?;
         }
         Some(play)
     }
@@ -158,11 +161,11 @@ impl PlayResolver<'_> {
         // The sentences of a protocol are in the language of its deck, and use its names.
         let and = deck.words.of("and");
 
-        if program.and != and || !deck.called.is_empty() {
+        if program.and != and || !deck.role_names.is_empty() {
             let program = Arc::make_mut(&mut program);
             program.and = and.to_string();
             for role in &mut program.roles {
-                role.called = deck.called.get(&role.name).cloned();
+                role.called = deck.role_names.get(&role.name).cloned();
             }
         }
 
@@ -175,7 +178,7 @@ impl PlayResolver<'_> {
             }
         }
 
-        let labels = switches::lacking(&program, &name.value, raw, reader);
+        let labels = switches::resolve_omitted_labels(&program, &name.value, raw, reader);
         let lacking = if labels.is_empty() {
             program.clone()
         } else {
@@ -191,7 +194,7 @@ impl PlayResolver<'_> {
             raw, cast, reader, ..
         } = self;
         let place = &self.protocol.place;
-        let mut fits = true;
+        let mut is_valid = true;
 
         // An inherited cast has no spans here, but `after` with a protocol is an error anyway.
         let raw_roles = match &raw.cast {
@@ -203,17 +206,19 @@ impl PlayResolver<'_> {
                 let message = format!("`{}` has no role `{role}`", self.protocol.value);
                 let all = program.roles.iter().map(|role| role.name.as_str());
                 reader.mistake(place, message, suggest::remedy(role, all));
-                fits = false;
+                is_valid = false;
             }
         }
 
         // If a role has a name that the protocol does not know, it may be the one that is missing.
-        let has_strangers = !fits;
+        let has_unknown_roles = !is_valid;
         for (from, to) in channels::of(program).any {
-            let played = |role: RoleId| cast.role(&program.roles[role].name);
+            let index_in_cast = |role: RoleId| cast.role(&program.roles[role].name);
 
-            if let (Some(at), None, false) = (played(from), played(to), has_strangers) {
-                let place = raw_roles.get(at).map_or(place, |(role, _)| &role.place);
+            if let (Some(index), None, false) =
+                (index_in_cast(from), index_in_cast(to), has_unknown_roles)
+            {
+                let place = raw_roles.get(index).map_or(place, |(role, _)| &role.place);
                 let (from, to) = (&program.roles[from].name, &program.roles[to].name);
                 let message = format!(
                     "{} sends messages to {}, but the cast has none",
@@ -221,30 +226,30 @@ impl PlayResolver<'_> {
                     with_article(to)
                 );
                 reader.mistake(place, message, format!("add it to the cast: `{to} = 1`"));
-                fits = false;
+                is_valid = false;
             }
         }
 
         let counts: Vec<u8> = program
             .roles
             .iter()
-            .map(|role| cast.role(&role.name).map_or(0, |at| cast.roles[at].1))
+            .map(|role| cast.role(&role.name).map_or(0, |index| cast.roles[index].1))
             .collect();
         let actors: usize = counts.iter().map(|count| usize::from(*count)).sum();
 
         if actors > ACTORS_MAX {
             let message = format!("a cast with a protocol has up to {ACTORS_MAX} actors");
             reader.mistake(place, message, "use a smaller cast");
-            fits = false;
+            is_valid = false;
         }
 
-        let limits = limits(raw, program, reader);
-        fits.then(|| Cluster::new(&counts, limits))
+        let limits = resolve_limits(raw, program, reader);
+        is_valid.then(|| Cluster::new(&counts, limits))
     }
 
     fn dead_actor_ids(self, rules: Rules<'_>) -> Vec<ActorId> {
         let dead = self.dead.iter();
-        dead.filter_map(|actor| id(rules, self.cast, *actor))
+        dead.filter_map(|actor| actor_id(rules, self.cast, *actor))
             .collect()
     }
 
@@ -258,13 +263,13 @@ impl PlayResolver<'_> {
     ) -> Option<Opening> {
         let PlayResolver { raw, reader, .. } = self;
         let place = &self.protocol.place;
-        let opening = opening(rules, dead)
+        let opening = initial_world(rules, dead)
             .map_err(|fault| reader.report(mistakes::fault(rules.program, &fault, place)))
             .ok()?;
 
         // Both are parsed before either fails, so that all errors are reported.
-        let start = read(&raw.start, rules, reader);
-        let demo = read(&raw.demo, rules, reader);
+        let start = parse_clicks(&raw.start, rules, reader);
+        let demo = parse_clicks(&raw.demo, rules, reader);
         let (start, demo) = (start?, demo?);
 
         if let Some((_, place)) = demo.iter().find(|(click, _)| click.at.is_some()) {
@@ -289,7 +294,7 @@ impl PlayResolver<'_> {
 }
 
 /// Returns a story without beats, which stays at the opening.
-fn untold(run: Timeline) -> Story {
+fn empty_story(run: Timeline) -> Story {
     Story {
         beats: Vec::new(),
         times: StoryTimes::default(),
@@ -299,13 +304,13 @@ fn untold(run: Timeline) -> Story {
     }
 }
 
-fn named(labels: &[Placed<String>]) -> Vec<String> {
+fn label_names(labels: &[Placed<String>]) -> Vec<String> {
     labels.iter().map(|label| label.value.clone()).collect()
 }
 
 /// Removes the queues if readers deliver the messages, because these are then handled as they
 /// arrive.
-fn at_once(program: Arc<Program>, drive: Drive) -> Arc<Program> {
+fn adapt_to_drive(program: Arc<Program>, drive: Drive) -> Arc<Program> {
     if drive.is_network() {
         Arc::new(ablation::without_queues(&program))
     } else {
@@ -321,7 +326,7 @@ struct Opening {
 }
 
 /// Returns the protocol of a scene with all lines that readers may put in.
-fn put_in(play: &Play) -> Arc<Program> {
+fn program_with_switchable_lines(play: &Play) -> Arc<Program> {
     if !play.switchable().any(|label| play.lacks(label)) {
         return play.program.clone();
     }
@@ -338,7 +343,7 @@ fn put_in(play: &Play) -> Arc<Program> {
 
 /// Parses clicks, and keeps their spans. It parses all of them before it fails, so that all errors
 /// are reported.
-fn read(
+fn parse_clicks(
     clicks: &[Placed<String>],
     rules: Rules<'_>,
     reader: &Reader,
@@ -354,7 +359,7 @@ fn read(
     Some(all?.into_iter().zip(places).collect())
 }
 
-fn opening(rules: Rules<'_>, dead: &[ActorId]) -> Computed<World> {
+fn initial_world(rules: Rules<'_>, dead: &[ActorId]) -> Computed<World> {
     let mut world = World::first(rules)?;
     for actor in dead {
         world.apply(rules, Step::Actor(Fault::Kill, *actor))?;
@@ -363,30 +368,30 @@ fn opening(rules: Rules<'_>, dead: &[ActorId]) -> Computed<World> {
 }
 
 /// Reports actors that are isolated when the scene opens and can never be healed.
-fn report_isolated(
+fn check_isolated_can_heal(
     faults: FaultSet,
     opening: &World,
     start: &[Click],
-    written: &[Placed<String>],
+    raw: &[Placed<String>],
     reader: &Reader,
 ) {
     if faults.has(Fault::Heal) {
         return;
     }
 
-    for (click, written) in start.iter().zip(written) {
+    for (click, raw) in start.iter().zip(raw) {
         if let Act::Actor(Fault::Isolate, actor) = click.act
             && opening.actors[actor].is_cut_off()
         {
             let message = "this actor is isolated when the slide opens, and nobody can heal it";
             let help = "let readers do it, with `faults = [\"heal\"]`, or make the actor `dead`";
-            reader.mistake(&written.place, message, help);
+            reader.mistake(&raw.place, message, help);
         }
     }
 }
 
 /// Converts an actor of the cast to its id in a run.
-fn id(rules: Rules<'_>, cast: &Cast, actor: Actor) -> Option<ActorId> {
+fn actor_id(rules: Rules<'_>, cast: &Cast, actor: Actor) -> Option<ActorId> {
     let role = rules.program.role(cast.role_name(actor))?;
     rules.cluster.actor(role, i32::from(actor.number))
 }

@@ -8,9 +8,9 @@ use crate::protocol::evaluate::Registers;
 use crate::protocol::program::{Program, RoleId};
 use crate::scene::cast::{Actor, Cast};
 use crate::scene::play::Play;
-use crate::scene::random_runs::{FAULTS, RUNS, look_around};
-use crate::scene::room::Room;
-use crate::scene::shown::{cut, message, registers, values};
+use crate::scene::random_runs::{FAULTS, RUNS, visit_random_run};
+use crate::scene::room::ReservedSpace;
+use crate::scene::shown::{cut, format_register_values, message, registers};
 use crate::scene::{Scene, ValueForm, channels};
 use crate::simulation::settle::Drive;
 use crate::simulation::timing::Timing;
@@ -21,11 +21,11 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 /// Adds a play and its opening state to a scene: the registers, and the actors that have crashed or
 /// are cut off. Space has to be reserved before the scene is drawn.
-pub fn open(scene: &mut Scene, play: Play, place: &Place, reader: &Reader) {
+pub fn open(scene: &mut Scene, play: Play, protocol_span: &Place, reader: &Reader) {
     if !scene.registers.is_empty() {
         let help = "remove `registers`; the quoted texts in the protocol say what is shown";
         let message = "a scene with a `protocol` cannot have `registers` as well";
-        reader.mistake(place, message, help);
+        reader.mistake(protocol_span, message, help);
     }
 
     for id in play.cluster.actors() {
@@ -52,13 +52,13 @@ pub fn open(scene: &mut Scene, play: Play, place: &Place, reader: &Reader) {
 
 impl Scene {
     /// Reserves space in its picture, and in those of its variants with other casts.
-    pub(super) fn make_room(&mut self) {
-        make_room_in(self);
+    pub(super) fn reserve_space(&mut self) {
+        reserve_space_and_connect(self);
 
         let drawn = self.other_casts();
         if let Some(play) = &mut self.play {
-            for nth in drawn {
-                make_room_in(&mut play.turned[nth]);
+            for index in drawn {
+                reserve_space_and_connect(&mut play.turned[index]);
             }
         }
     }
@@ -66,33 +66,33 @@ impl Scene {
     /// Returns the indices of the number variants that need a picture of their own: the first one
     /// with each other cast.
     pub fn other_casts(&self) -> Vec<usize> {
-        let turned = self.play.as_ref().map_or(&[][..], |play| &play.turned);
-        let is_new = |nth: &usize| {
-            let mut before = std::iter::once(self).chain(&turned[..*nth]);
-            before.all(|other| other.cast != turned[*nth].cast)
+        let variants = self.play.as_ref().map_or(&[][..], |play| &play.turned);
+        let is_new = |index: &usize| {
+            let mut before = std::iter::once(self).chain(&variants[..*index]);
+            before.all(|other| other.cast != variants[*index].cast)
         };
-        (0..turned.len()).filter(is_new).collect()
+        (0..variants.len()).filter(is_new).collect()
     }
 }
 
 /// Reserves space for everything that readers may see: in the story, with any seed, with lines
 /// switched, and after clicks of their own. Also connects the actors between which messages travel,
 /// unless the author has chosen the connections.
-fn make_room_in(scene: &mut Scene) {
+fn reserve_space_and_connect(scene: &mut Scene) {
     let Some(play) = &scene.play else { return };
-    let mut room = Room::default();
+    let mut space = ReservedSpace::default();
     for play in std::iter::once(play).chain(&play.switches) {
-        let mut reader = Observer::new(play, &scene.cast);
+        let mut observer = SpaceObserver::new(play, &scene.cast);
         let mut world = play.opening.clone();
         for event in &play.story.run.events {
             let _ = world.apply(play.rules(), event.step);
-            reader.look(&world, &mut room);
+            observer.observe_world(&world, &mut space);
         }
     }
-    room.add(&explored(play, &scene.cast));
+    space.merge(&cached_space_for_random_runs(play, &scene.cast));
 
-    let mut connections = std::mem::take(&mut room.connections);
-    let role = |at: RoleId| scene.cast.role(&play.program.roles[at].name);
+    let mut connections = std::mem::take(&mut space.connections);
+    let role = |id: RoleId| scene.cast.role(&play.program.roles[id].name);
     let channels = channels::of(&play.program);
 
     for ring in channels.rings.into_iter().filter_map(role) {
@@ -111,12 +111,12 @@ fn make_room_in(scene: &mut Scene) {
         scene.connections.extend(connections);
     }
     scene.cut = cut(&scene.cast, &scene.connections, play, &play.opening);
-    room.give(scene);
+    space.apply_to_scene(scene);
 }
 
 /// The key of the cache: everything on which random runs and their pictures depend.
 #[derive(PartialEq)]
-struct Explored {
+struct SpaceCacheKey {
     cluster: Cluster,
     drive: Drive,
     /// Which of the faults of random runs are allowed.
@@ -128,15 +128,16 @@ struct Explored {
 
 /// The results of random runs, oldest first. A scene reserves its space again after searches,
 /// several slides show the same cast, and `synod watch` builds the same scenes after each change.
-static KNOWN: Mutex<VecDeque<(Explored, Arc<Room>)>> = Mutex::new(VecDeque::new());
+static SPACE_CACHE: Mutex<VecDeque<(SpaceCacheKey, Arc<ReservedSpace>)>> =
+    Mutex::new(VecDeque::new());
 /// The maximum number of entries in the cache.
-const KNOWN_MAX: usize = 1_000;
+const SPACE_CACHE_MAX: usize = 1_000;
 
 /// Returns the space that random runs need. They begin in the first state of the protocol, not at
 /// the opening, so slides that show one run step by step reserve the same space, and no actor moves
 /// between them.
-fn explored(play: &Play, cast: &Cast) -> Arc<Room> {
-    let explored = Explored {
+fn cached_space_for_random_runs(play: &Play, cast: &Cast) -> Arc<ReservedSpace> {
+    let key = SpaceCacheKey {
         cluster: play.cluster.clone(),
         drive: play.drive,
         faults: FAULTS.map(|fault| play.faults.has(fault)),
@@ -145,76 +146,78 @@ fn explored(play: &Play, cast: &Cast) -> Arc<Room> {
         program: play.program.clone(),
     };
 
-    let known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some((_, room)) = known.iter().find(|(it, _)| *it == explored) {
-        return room.clone();
+    let cache = SPACE_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some((_, space)) = cache.iter().find(|(cached_key, _)| *cached_key == key) {
+        return space.clone();
     }
     // The lock is not held during the runs, which are slow.
-    drop(known);
+    drop(cache);
 
-    let room = Arc::new(explore(play, cast));
-    let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
-    if known.len() == KNOWN_MAX {
-        known.pop_front();
+    let space = Arc::new(measure_random_runs(play, cast));
+    let mut cache = SPACE_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
+    if cache.len() == SPACE_CACHE_MAX {
+        cache.pop_front();
     }
-    known.push_back((explored, room.clone()));
-    room
+    cache.push_back((key, space.clone()));
+    space
 }
 
 /// Returns the space for everything that is seen in random runs.
-fn explore(play: &Play, cast: &Cast) -> Room {
-    let mut room = Room::default();
-    let mut reader = Observer::new(play, cast);
+fn measure_random_runs(play: &Play, cast: &Cast) -> ReservedSpace {
+    let mut space = ReservedSpace::default();
+    let mut observer = SpaceObserver::new(play, cast);
     for run in 0..RUNS {
-        reader.next = EnvelopeId(0);
-        look_around(play, run, |world| reader.look(world, &mut room));
+        observer.next_envelope = EnvelopeId(0);
+        visit_random_run(play, run, |world| observer.observe_world(world, &mut space));
     }
-    room
+    space
 }
 
 /// Watches the worlds of runs, and reserves space for each new value and message.
-struct Observer<'a> {
+struct SpaceObserver<'a> {
     play: &'a Play,
     /// Each actor in the cast of the picture, and the register values that it has had. Most of them
     /// recur, and are formatted only once.
     actors: Vec<(Option<Actor>, FxHashSet<Registers>)>,
     /// The first message of this run that has not been observed.
-    next: EnvelopeId,
+    next_envelope: EnvelopeId,
 }
 
-impl<'a> Observer<'a> {
+impl<'a> SpaceObserver<'a> {
     /// Returns an observer that has seen nothing yet.
-    fn new(play: &'a Play, cast: &Cast) -> Observer<'a> {
+    fn new(play: &'a Play, cast: &Cast) -> SpaceObserver<'a> {
         let actors = play.cluster.actors();
         let actors = actors.map(|id| (play.actor(cast, id), FxHashSet::default()));
-        Observer {
+        SpaceObserver {
             play,
             actors: actors.collect(),
-            next: EnvelopeId(0),
+            next_envelope: EnvelopeId(0),
         }
     }
 
     /// Reserves space for the values and messages that are new in this world.
-    fn look(&mut self, world: &World, room: &mut Room) {
+    fn observe_world(&mut self, world: &World, space: &mut ReservedSpace) {
         let play = self.play;
-        for (id, (actor, held)) in play.cluster.actors().zip(&mut self.actors) {
-            let holds = &world.actors[id].registers;
-            let Some(actor) = actor.filter(|_| !held.contains(holds)) else {
+        for (id, (actor, seen)) in play.cluster.actors().zip(&mut self.actors) {
+            let current = &world.actors[id].registers;
+            let Some(actor) = actor.filter(|_| !seen.contains(current)) else {
                 continue;
             };
 
-            held.insert(holds.clone());
-            let forms: Vec<ValueForm> = values(play, world, id).map(|(.., form)| form).collect();
-            room.hold(actor, &forms);
+            seen.insert(current.clone());
+            let forms: Vec<ValueForm> = format_register_values(play, world, id)
+                .map(|(.., form)| form)
+                .collect();
+            space.reserve_for_registers(actor, &forms);
         }
 
-        for envelope in world.flying.iter().filter(|it| it.id >= self.next) {
+        for envelope in world.flying.iter().filter(|it| it.id >= self.next_envelope) {
             let [from, to] = [envelope.from, envelope.to].map(|id| self.actors[id].0);
             if let (Some(from), Some(to)) = (from, to) {
                 let words = message(&play.program, &play.cluster, envelope);
-                room.carry(from, to, &words);
+                space.reserve_for_message(from, to, &words);
             }
         }
-        self.next = EnvelopeId(world.counts.sent);
+        self.next_envelope = EnvelopeId(world.counts.sent);
     }
 }

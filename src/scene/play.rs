@@ -171,15 +171,15 @@ impl Play {
     }
 
     /// Returns the configuration of runs with one of the scene's timings.
-    pub fn stage(&self, timing: usize) -> Stage<'_> {
+    pub fn stage(&self, timing_index: usize) -> Stage<'_> {
         Stage {
             rules: self.rules(),
             drive: self.drive,
             opening: &self.opening,
-            timing: &self.timings[timing],
+            timing: &self.timings[timing_index],
             has_waits: true,
             told: None,
-            is_varied: timing > 0,
+            is_varied: timing_index > 0,
         }
     }
 
@@ -211,11 +211,11 @@ impl Play {
                 return None;
             };
 
-            let mut asks_for_life = false;
+            let mut uses_alive = false;
             visit::expressions(&claim.condition.body, &mut |expr| {
-                asks_for_life |= matches!(expr, Expr::Function(Function::Alive, _));
+                uses_alive |= matches!(expr, Expr::Function(Function::Alive, _));
             });
-            let is_shown = self.faults.has(Fault::Kill) || !asks_for_life;
+            let is_shown = self.faults.has(Fault::Kill) || !uses_alive;
             is_shown.then_some((claim, yes.as_str(), no.as_str()))
         })
     }
@@ -251,10 +251,10 @@ impl Play {
     }
 
     /// Returns the configuration of a run that follows the story until the reader leaves it.
-    pub fn told_stage(&self, timing: usize) -> Stage<'_> {
+    pub fn told_stage(&self, timing_index: usize) -> Stage<'_> {
         Stage {
             told: Some(&self.story.times),
-            ..self.stage(timing)
+            ..self.stage(timing_index)
         }
     }
 }

@@ -16,22 +16,22 @@ pub fn read(play: &Play) -> String {
     let mut text = String::new();
     let mut world = play.opening.clone();
 
-    for (nth, beat) in play.story.beats.iter().enumerate() {
-        text.push_str(&format!("{:>2}. {}\n", nth + 1, beat.text));
+    for (index, beat) in play.story.beats.iter().enumerate() {
+        text.push_str(&format!("{:>2}. {}\n", index + 1, beat.text));
 
-        for event in play.story.events_of(nth) {
+        for event in play.story.events_of(index) {
             let _ = world.apply(play.rules(), event.step);
-            if let Some(told) = sentence(&play.words, play.rules(), event) {
+            if let Some(description) = sentence(&play.words, play.rules(), event) {
                 let phrase = phrase(play.rules(), event)
                     .map_or(String::new(), |it| format!("  `{}`", it.text));
-                text.push_str(&format!("      - {told}{phrase}\n"));
+                text.push_str(&format!("      - {description}{phrase}\n"));
             }
         }
 
         let flying: Vec<String> = world
             .flying
             .iter()
-            .map(|one| on_its_way(play, &world, one))
+            .map(|one| describe_message_in_flight(play, &world, one))
             .collect();
         if !flying.is_empty() {
             text.push_str(&format!("      on the way: {}\n", flying.join("; ")));
@@ -49,21 +49,21 @@ pub fn read(play: &Play) -> String {
     text
 }
 
-fn on_its_way(play: &Play, world: &World, envelope: &Envelope) -> String {
-    let says = message(&play.program, &play.cluster, envelope);
+fn describe_message_in_flight(play: &Play, world: &World, envelope: &Envelope) -> String {
+    let label = message(&play.program, &play.cluster, envelope);
     let [from, to] =
         [envelope.from, envelope.to].map(|actor| show::actor(&play.program, &play.cluster, actor));
     let is_lost = is_doomed(play.rules(), world, envelope);
     let lost = if is_lost { " (will be lost)" } else { "" };
-    format!("{says}, {from} to {to}{lost}")
+    format!("{label}, {from} to {to}{lost}")
 }
 
 /// Returns the TOML for a first draft of a story, made of the sentences of the protocol.
 pub fn draft(play: &Play) -> String {
-    let beats = play.story.beats.iter().enumerate().map(|(nth, beat)| {
+    let beats = play.story.beats.iter().enumerate().map(|(index, beat)| {
         let phrases = play
             .story
-            .events_of(nth)
+            .events_of(index)
             .iter()
             .filter_map(|event| phrase(play.rules(), event));
 

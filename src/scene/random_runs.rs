@@ -19,14 +19,14 @@ const CLICKS: usize = 60;
 const PAUSE_MS: u32 = 300;
 
 /// Plays a random run, and calls `visit` with the world before each click, if it has changed.
-pub fn look_around(play: &Play, run: u32, mut see: impl FnMut(&World)) {
+pub fn visit_random_run(play: &Play, seed: u32, mut visit: impl FnMut(&World)) {
     let Ok(mut first) = World::first(play.rules()) else {
         return;
     };
     // Nobody reads the sentences of these runs, so they are not formatted.
     first.is_silent = true;
 
-    let timing = usize::try_from(run).unwrap_or(0) % play.timings.len();
+    let timing = usize::try_from(seed).unwrap_or(0) % play.timings.len();
     let stage = Stage {
         opening: &first,
         ..play.stage(timing)
@@ -40,7 +40,7 @@ pub fn look_around(play: &Play, run: u32, mut see: impl FnMut(&World)) {
     let mut reader = RandomReader {
         play,
         stage,
-        chance: Stream::new([run, 1, 2, 3]),
+        rng: Stream::new([seed, 1, 2, 3]),
         offers: BTreeMap::new(),
     };
 
@@ -48,10 +48,10 @@ pub fn look_around(play: &Play, run: u32, mut see: impl FnMut(&World)) {
     for _ in 0..CLICKS {
         let now = Some(timeline.events.len());
         if std::mem::replace(&mut seen, now) != now {
-            see(&timeline.world);
+            visit(&timeline.world);
             reader.offers.clear();
         }
-        if reader.go_on(&mut timeline).is_err() {
+        if reader.click_and_wait(&mut timeline).is_err() {
             return;
         }
     }
@@ -61,7 +61,7 @@ pub fn look_around(play: &Play, run: u32, mut see: impl FnMut(&World)) {
 struct RandomReader<'a> {
     play: &'a Play,
     stage: Stage<'a>,
-    chance: Stream,
+    rng: Stream,
     /// A cache of the clicks that actors have offered since the last event. Many runs are over long
     /// before the last click.
     offers: BTreeMap<ActorId, Vec<Act>>,
@@ -69,9 +69,9 @@ struct RandomReader<'a> {
 
 impl RandomReader<'_> {
     /// Clicks once, and lets time pass.
-    fn go_on(&mut self, timeline: &mut Timeline) -> Computed<()> {
+    fn click_and_wait(&mut self, timeline: &mut Timeline) -> Computed<()> {
         let now = timeline.now + PAUSE_MS;
-        if let Some(act) = self.click(timeline)? {
+        if let Some(act) = self.draw_click(timeline)? {
             timeline.click(self.stage, act)?;
         }
         timeline.run(self.stage, Until::Time(now))
@@ -80,12 +80,12 @@ impl RandomReader<'_> {
     /// Draws the next click. Usually an actor acts or, where readers deliver messages, one of these
     /// arrives; now and then an actor crashes or restarts. Returns `None` if the actor can do
     /// nothing.
-    fn click(&mut self, timeline: &Timeline) -> Computed<Option<Act>> {
+    fn draw_click(&mut self, timeline: &Timeline) -> Computed<Option<Act>> {
         let Play {
             cluster, faults, ..
         } = self.play;
-        let nth = self.chance.below(cluster.size().into());
-        let actor = ActorId(u8::try_from(nth).expect("a cast has a limit"));
+        let index = self.rng.below(cluster.size().into());
+        let actor = ActorId(u8::try_from(index).expect("a cast has a limit"));
         let is_alive = timeline.world.actors[actor].alive;
 
         let waiting: Vec<&Envelope> = if self.stage.drive.is_network() {
@@ -96,24 +96,24 @@ impl RandomReader<'_> {
 
         let [may_crash, may_restart] = FAULTS.map(|fault| faults.has(fault));
         // Of ten clicks, six deliver a message if one waits, and one is a crash.
-        let act = match self.chance.below(10) {
+        let act = match self.rng.below(10) {
             1..=6 if !waiting.is_empty() => {
-                let envelope = self.chance.one_of(&waiting).expect("there is one");
+                let envelope = self.rng.one_of(&waiting).expect("there is one");
                 Act::Deliver(envelope.from, envelope.to, envelope.nth)
             }
             0 if may_crash && is_alive => Act::Actor(Fault::Kill, actor),
             _ if may_restart && !is_alive => Act::Actor(Fault::Restart, actor),
-            _ => return self.offered(timeline, actor),
+            _ => return self.draw_offered_click(timeline, actor),
         };
         Ok(Some(act))
     }
 
     /// Draws one of the clicks that an actor offers.
-    fn offered(&mut self, timeline: &Timeline, actor: ActorId) -> Computed<Option<Act>> {
+    fn draw_offered_click(&mut self, timeline: &Timeline, actor: ActorId) -> Computed<Option<Act>> {
         let offers = match self.offers.entry(actor) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => new.insert(timeline.offers(self.stage, actor)?),
         };
-        Ok(self.chance.one_of(offers))
+        Ok(self.rng.one_of(offers))
     }
 }

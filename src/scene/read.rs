@@ -12,7 +12,7 @@ use crate::scene::open::{DeckContext, PlayResolver};
 use crate::scene::play::Protocols;
 use crate::scene::schema::{CAST_HELP, ProtocolUse, RawCast, RawCluster, RawScene, SceneKey};
 use crate::scene::still::{self, Still};
-use crate::scene::written::warn_of_ignored;
+use crate::scene::written::warn_about_ignored_keys;
 use crate::scene::{ClusterBox, Scene, ShownRegister, ValueForm, channels, opening};
 use crate::table::keyed::{self, Keys, NamedStrings, Placed};
 use crate::words::Words;
@@ -21,7 +21,7 @@ use std::sync::Arc;
 
 /// The maximum number of characters in a name, a register, a value, a bubble or the title of a box,
 /// so that it fits the picture.
-const WORDS_MAX: usize = 32;
+const LABEL_CHARS_MAX: usize = 32;
 /// The maximum number of registers that an actor shows.
 const REGISTERS_MAX: usize = 6;
 
@@ -31,18 +31,18 @@ pub fn scenes(
     source: &Arc<Source>,
     protocols: &Protocols,
     words: &Arc<Words>,
-    called: &RoleNames,
+    role_names: &RoleNames,
     diagnostics: &mut Diagnostics,
 ) -> Vec<Scene> {
     let deck = DeckContext {
         protocols,
         words,
-        called,
+        role_names,
     };
-    keyed::read(source, diagnostics, |keys| tables(keys, deck)).unwrap_or_default()
+    keyed::read(source, diagnostics, |keys| parse_scene_tables(keys, deck)).unwrap_or_default()
 }
 
-fn tables(mut keys: Keys<'_>, deck: DeckContext<'_>) -> Vec<Scene> {
+fn parse_scene_tables(mut keys: Keys<'_>, deck: DeckContext<'_>) -> Vec<Scene> {
     let tables = keys.table("scene").map(Keys::all_tables);
     keys.finish();
 
@@ -52,7 +52,7 @@ fn tables(mut keys: Keys<'_>, deck: DeckContext<'_>) -> Vec<Scene> {
         scenes.extend(scene);
     }
 
-    still::make_room(&mut scenes);
+    still::reserve_space_per_series(&mut scenes);
     scenes
 }
 
@@ -75,8 +75,8 @@ fn parse_scene(
     }
 
     let after = raw.after.as_ref();
-    let previous = after.and_then(|after| earlier(reader, after, earlier_scenes));
-    let cast = whole_cast(
+    let previous = after.and_then(|after| resolve_after(reader, after, earlier_scenes));
+    let cast = resolve_cast(
         &raw.cast,
         name,
         previous.map(|index| &earlier_scenes[index]),
@@ -87,7 +87,7 @@ fn parse_scene(
     let build = |raw: &RawScene, cast: Cast, reader: &Reader| {
         let mut scene = build_picture(name, raw, cast, deck, reader);
         if let Some(index) = previous {
-            go_on(
+            continue_scene(
                 reader,
                 &mut scene,
                 &earlier_scenes[index],
@@ -104,11 +104,11 @@ fn parse_scene(
         let (raw, cast) = numbers::apply_combination(combination, &raw, &scene.cast);
         build(&raw, cast, reader)
     };
-    let variants = numbers::turned(&scene, build_variant, reader);
+    let variants = numbers::build_number_variants(&scene, build_variant, reader);
     if let Some(play) = &mut scene.play {
         play.turned = variants;
     }
-    scene.make_room();
+    scene.reserve_space();
     Some(scene)
 }
 
@@ -120,7 +120,7 @@ fn build_picture(
     deck: DeckContext<'_>,
     reader: &Reader,
 ) -> Scene {
-    let names = Names {
+    let names = ActorResolver {
         reader,
         cast: &cast,
     };
@@ -129,20 +129,24 @@ fn build_picture(
         name: name.value.clone(),
         place: name.place.clone(),
         slides: raw.slides.clone(),
-        cluster: raw.cluster.as_ref().map(|cluster| names.cluster(cluster)),
-        dead: names.actors(raw.dead.as_deref().unwrap_or_default()),
+        cluster: raw
+            .cluster
+            .as_ref()
+            .map(|cluster| names.resolve_cluster_box(cluster)),
+        dead: names.resolve_actor_list(raw.dead.as_deref().unwrap_or_default()),
         isolated: BTreeSet::new(),
         cut: BTreeSet::new(),
-        lit: names.actors(&raw.lit),
-        registers: names.by_actor(registers, |registers| registers_of(reader, registers)),
-        says: names.by_actor(&raw.says, |text| words(reader, text)),
-        connections: names.all_connections(&raw.channels),
+        lit: names.resolve_actor_list(&raw.lit),
+        registers: names
+            .expand_to_actors(registers, |registers| parse_registers(reader, registers)),
+        says: names.expand_to_actors(&raw.says, |text| validate_label(reader, text)),
+        connections: names.resolve_channels(&raw.channels),
         are_connections_chosen: !raw.channels.is_empty(),
         description: raw.description.as_ref().map(|text| text.value.clone()),
         widest_messages: BTreeMap::new(),
         soliloquists: BTreeSet::new(),
         history: None,
-        still: names.still(raw),
+        still: names.resolve_still_parts(raw),
         play: None,
         words: deck.words.clone(),
         cast,
@@ -157,7 +161,8 @@ fn add_play(
     reader: &Reader,
 ) -> Option<()> {
     let picture = raw.picture.as_ref();
-    let has_lines = picture.is_some_and(|picture| lines(reader, picture, scene, raw));
+    let has_lines =
+        picture.is_some_and(|picture| check_sequence_diagram(reader, picture, scene, raw));
     let Some(protocol) = &raw.protocol else {
         return Some(());
     };
@@ -172,7 +177,7 @@ fn add_play(
         reader,
     };
     let play = resolver.build_play()?;
-    warn_of_ignored(raw, &play.program, reader);
+    warn_about_ignored_keys(raw, &play.program, reader);
     opening::open(scene, play, &protocol.place, reader);
 
     if let Some(play) = scene.play.as_ref().filter(|_| has_lines) {
@@ -185,7 +190,12 @@ fn add_play(
 
 /// Whether `picture` asks for a sequence diagram that can be drawn. Reports unknown pictures, and
 /// keys that conflict with one.
-fn lines(reader: &Reader, picture: &Placed<String>, scene: &Scene, raw: &RawScene) -> bool {
+fn check_sequence_diagram(
+    reader: &Reader,
+    picture: &Placed<String>,
+    scene: &Scene,
+    raw: &RawScene,
+) -> bool {
     if picture.value != "lines" {
         let help = "write \"lines\" for a line for each actor, along which time runs, or remove it";
         let help = Help {
@@ -225,30 +235,42 @@ fn lines(reader: &Reader, picture: &Placed<String>, scene: &Scene, raw: &RawScen
 }
 
 /// Returns the index of the scene that `after` names, which must be a still picture.
-fn earlier(reader: &Reader, after: &Placed<String>, before: &[Scene]) -> Option<usize> {
-    let at = before.iter().position(|scene| scene.name == after.value);
-    let Some(at) = at else {
+fn resolve_after(
+    reader: &Reader,
+    after: &Placed<String>,
+    earlier_scenes: &[Scene],
+) -> Option<usize> {
+    let index = earlier_scenes
+        .iter()
+        .position(|scene| scene.name == after.value);
+    let Some(index) = index else {
         let message = format!("no scene above this one is called `{}`", after.value);
-        let all = before.iter().map(|scene| scene.name.as_str());
+        let all = earlier_scenes.iter().map(|scene| scene.name.as_str());
         let remedy = suggest::remedy(&after.value, all);
         return reader.mistake(&after.place, message, remedy).none();
     };
 
-    if before[at].play.is_some() {
+    if earlier_scenes[index].play.is_some() {
         let message = format!("`{}` plays, so no picture can continue it", after.value);
         let help = "name a scene without a `protocol`";
         return reader.mistake(&after.place, message, help).none();
     }
-    Some(at)
+    Some(index)
 }
 
 /// Lets a scene inherit from the one that it continues, and checks that the registers still fit.
-fn go_on(reader: &Reader, scene: &mut Scene, earlier: &Scene, at: usize, lists_dead: bool) {
-    still::go_on(scene, earlier, at, lists_dead);
+fn continue_scene(
+    reader: &Reader,
+    scene: &mut Scene,
+    earlier: &Scene,
+    earlier_index: usize,
+    lists_dead: bool,
+) {
+    still::inherit_picture(scene, earlier, earlier_index, lists_dead);
 
     let mut cards = scene.registers.values();
     if cards.any(|shown| shown.len() > REGISTERS_MAX) {
-        too_many_registers(reader, &scene.place);
+        report_too_many_registers(reader, &scene.place);
     }
 }
 
@@ -296,7 +318,7 @@ fn check_keys_that_need_protocol(filled_keys: &[Placed<String>], reader: &Reader
 }
 
 /// Returns the cast of a scene: its own, or that of the scene that it continues.
-fn whole_cast(
+fn resolve_cast(
     raw: &RawCast,
     scene_name: &Placed<String>,
     previous: Option<&Scene>,
@@ -312,7 +334,7 @@ fn whole_cast(
     }
 
     match raw {
-        RawCast::Roles(span, roles) => Some(cast_of(roles, span, deck.called, reader)),
+        RawCast::Roles(span, roles) => Some(build_cast(roles, span, deck.role_names, reader)),
         RawCast::Invalid => None,
         RawCast::Missing => {
             let message = format!("scene `{}` has no cast", scene_name.value);
@@ -322,7 +344,7 @@ fn whole_cast(
 }
 
 /// Builds a cast, and checks the names and the sizes of its roles.
-fn cast_of(
+fn build_cast(
     roles: &[(Placed<String>, u32)],
     span: &Place,
     called: &RoleNames,
@@ -333,7 +355,7 @@ fn cast_of(
         ..Cast::default()
     };
 
-    let mut places = Vec::new();
+    let mut spans = Vec::new();
 
     for (role, number) in roles.iter().cloned() {
         if number == 0 || number > u32::from(ACTORS_OF_A_ROLE_MAX) {
@@ -345,7 +367,7 @@ fn cast_of(
             reader.mistake(&role.place, message, help);
         }
 
-        if !is_name(&role.value) {
+        if !is_valid_role_name(&role.value) {
             let message = format!("`{}` is not the name of a role", role.value);
             let help = "use up to 16 lower-case letters from a to z, like `acceptor`; to show \
                         readers another name, set `name` in deck.toml";
@@ -355,7 +377,7 @@ fn cast_of(
         // Continue with a valid size, so that other errors are found, too.
         let number = number.clamp(1, ACTORS_OF_A_ROLE_MAX.into()) as u8;
         cast.roles.push((role.value, number));
-        places.push(role.place);
+        spans.push(role.place);
     }
 
     if !(1..=ROLES_MAX).contains(&cast.roles.len()) {
@@ -363,62 +385,65 @@ fn cast_of(
         reader.mistake(span, message, "write `cast = { client = 1, server = 1 }`");
     }
 
-    called_alike(reader, &cast, &places);
+    check_distinct_display_names(reader, &cast, &spans);
     cast
 }
 
 /// Reports roles that readers could not tell apart.
-fn called_alike(reader: &Reader, cast: &Cast, places: &[Place]) {
-    let mut shown: Vec<&str> = Vec::new();
+fn check_distinct_display_names(reader: &Reader, cast: &Cast, spans: &[Place]) {
+    let mut display_names: Vec<&str> = Vec::new();
 
-    for (nth, (role, _)) in cast.roles.iter().enumerate() {
+    for (index, (role, _)) in cast.roles.iter().enumerate() {
         let name = cast.called.get(role).map_or(role, |called| &called.one);
-        if let Some(other) = shown.iter().position(|other| other == name) {
+        if let Some(other) = display_names.iter().position(|other| other == name) {
             let other = &cast.roles[other].0;
             let message = format!("readers see the name `{name}` for `{role}` and for `{other}`");
             let help = "give one of them another `name` in deck.toml";
-            reader.mistake(&places[nth], message, help);
+            reader.mistake(&spans[index], message, help);
         }
 
-        shown.push(name);
+        display_names.push(name);
     }
 }
 
-fn is_name(role: &str) -> bool {
+fn is_valid_role_name(role: &str) -> bool {
     (1..=16).contains(&role.len()) && role.bytes().all(|byte| byte.is_ascii_lowercase())
 }
 
 /// Resolves the names of actors and roles in a cast, and reports unknown ones.
 #[derive(Clone, Copy)]
-struct Names<'a> {
+struct ActorResolver<'a> {
     reader: &'a Reader,
     cast: &'a Cast,
 }
 
-impl Names<'_> {
-    fn all_connections(self, channels: &[Placed<String>]) -> BTreeSet<(Actor, Actor)> {
+impl ActorResolver<'_> {
+    fn resolve_channels(self, channels: &[Placed<String>]) -> BTreeSet<(Actor, Actor)> {
         channels
             .iter()
-            .flat_map(|channel| self.connections(channel))
+            .flat_map(|channel| self.parse_channel(channel))
             .collect()
     }
 
-    fn actors(self, names: &[Placed<String>]) -> BTreeSet<Actor> {
-        names.iter().flat_map(|name| self.named(name)).collect()
+    fn resolve_actor_list(self, names: &[Placed<String>]) -> BTreeSet<Actor> {
+        names
+            .iter()
+            .flat_map(|name| self.resolve_actors(name))
+            .collect()
     }
 
-    fn named(self, name: &Placed<String>) -> Vec<Actor> {
+    fn resolve_actors(self, name: &Placed<String>) -> Vec<Actor> {
         let actors = self.cast.named(&name.value);
         if actors.is_empty() {
             let message = format!("nobody in this scene is called `{}`", name.value);
-            let remedy = self.remedy(&name.value);
+            let remedy = self.suggest_name(&name.value);
             self.reader.mistake(&name.place, message, remedy);
         }
         actors
     }
 
     /// Suggests an actor for an unknown name that looks like one, and otherwise a role.
-    fn remedy(self, words: &str) -> Help {
+    fn suggest_name(self, unknown: &str) -> Help {
         let cast = self.cast;
         let actors: Vec<(String, String)> = cast
             .actors()
@@ -426,25 +451,25 @@ impl Names<'_> {
             .collect();
 
         let mut shown = actors.iter().map(|(_, shown)| shown.to_lowercase());
-        let is_shown = shown.any(|shown| shown == words.to_lowercase());
+        let is_shown = shown.any(|shown| shown == unknown.to_lowercase());
 
-        if words.contains(' ') || is_shown {
-            return suggest::named(words, &actors);
+        if unknown.contains(' ') || is_shown {
+            return suggest::named(unknown, &actors);
         }
 
         let roles = cast.roles.iter().map(|(name, _)| {
             let shown = cast.called.get(name).map_or(name, |called| &called.one);
             (name.clone(), shown.clone())
         });
-        suggest::named(words, &roles.collect::<Vec<_>>())
+        suggest::named(unknown, &roles.collect::<Vec<_>>())
     }
 
     /// Expands a table by role or actor into one by actor. An entry for an actor overrides that for
     /// its role.
-    fn by_actor<V, T: Clone>(
+    fn expand_to_actors<V, T: Clone>(
         self,
         entries: &[(Placed<String>, V)],
-        read: impl Fn(&V) -> T,
+        convert: impl Fn(&V) -> T,
     ) -> BTreeMap<Actor, T> {
         let (roles, single): (Vec<_>, Vec<_>) = entries
             .iter()
@@ -453,29 +478,32 @@ impl Names<'_> {
         let mut all = BTreeMap::new();
 
         for (name, value) in roles.into_iter().chain(single) {
-            let value = read(value);
-            for actor in self.named(name) {
+            let value = convert(value);
+            for actor in self.resolve_actors(name) {
                 all.insert(actor, value.clone());
             }
         }
         all
     }
 
-    fn role(self, name: &str, place: &Place) -> Option<usize> {
+    fn resolve_role(self, name: &str, span: &Place) -> Option<usize> {
         let role = self.cast.role(name);
 
         if role.is_none() {
             let all = self.cast.roles.iter().map(|(role, _)| role.as_str());
             let message = format!("no role in this scene is called `{name}`");
             let remedy = suggest::remedy(name, all);
-            self.reader.mistake(place, message, remedy);
+            self.reader.mistake(span, message, remedy);
         }
 
         role
     }
 
-    fn cluster(self, raw: &RawCluster) -> ClusterBox {
-        let title = raw.title.as_ref().map(|title| words(self.reader, title));
+    fn resolve_cluster_box(self, raw: &RawCluster) -> ClusterBox {
+        let title = raw
+            .title
+            .as_ref()
+            .map(|title| validate_label(self.reader, title));
 
         // A box without roles is around everyone.
         let roles = if raw.roles.is_empty() {
@@ -483,7 +511,7 @@ impl Names<'_> {
         } else {
             raw.roles
                 .iter()
-                .filter_map(|role| self.role(&role.value, &role.place))
+                .filter_map(|role| self.resolve_role(&role.value, &role.place))
                 .collect()
         };
 
@@ -493,27 +521,27 @@ impl Names<'_> {
         }
     }
 
-    fn still(self, raw: &RawScene) -> Still {
+    fn resolve_still_parts(self, raw: &RawScene) -> Still {
         let flights = raw
             .messages
             .iter()
-            .flat_map(|message| self.flights(message));
+            .flat_map(|message| self.parse_flights(message));
         Still {
             flights: flights.collect(),
-            names: self.by_actor(&raw.names, |name| words(self.reader, name)),
+            names: self.expand_to_actors(&raw.names, |name| validate_label(self.reader, name)),
             ..Still::default()
         }
     }
 
     /// Parses `"client > server 2: pay 10"` into a message for each sender and receiver.
-    fn flights(self, message: &Placed<String>) -> Vec<Flight> {
+    fn parse_flights(self, message: &Placed<String>) -> Vec<Flight> {
         let parts = message.value.split_once(": ");
         let ends = parts.and_then(|(ends, label)| Some((ends.split_once(" > ")?, label)));
 
         let Some(((from, to), label)) = ends else {
-            let message_of = format!("`{}` does not say who sends what to whom", message.value);
+            let error = format!("`{}` does not say who sends what to whom", message.value);
             let help = "write \"client 1 > server 2: pay 10\"";
-            self.reader.mistake(&message.place, message_of, help);
+            self.reader.mistake(&message.place, error, help);
             return Vec::new();
         };
 
@@ -521,9 +549,9 @@ impl Names<'_> {
             value: part.to_string(),
             place: message.place.clone(),
         });
-        let label = words(self.reader, &label);
-        let from = self.named(&from);
-        let to = self.named(&to);
+        let label = validate_label(self.reader, &label);
+        let from = self.resolve_actors(&from);
+        let to = self.resolve_actors(&to);
 
         // A role sends to others; only an actor that is named twice sends to itself.
         let is_to_itself = from.len() == 1 && to.len() == 1;
@@ -542,7 +570,7 @@ impl Names<'_> {
     }
 
     /// Returns the help for an invalid channel, with examples from this cast.
-    fn both_ends(self) -> String {
+    fn channel_help(self) -> String {
         let roles = &self.cast.roles;
         let (Some((first, _)), Some((last, count))) = (roles.first(), roles.last()) else {
             return "write both ends".to_string();
@@ -554,41 +582,41 @@ impl Names<'_> {
     }
 
     /// Parses `"client server"` or `"client 1 server 2"` into connections.
-    fn connections(self, channel: &Placed<String>) -> Vec<(Actor, Actor)> {
+    fn parse_channel(self, channel: &Placed<String>) -> Vec<(Actor, Actor)> {
         let words: Vec<&str> = channel.value.split(' ').collect();
 
         // A name has one word or two, so try every place at which the second could begin.
-        for at in 1..words.len() {
-            let from = self.cast.named(&words[..at].join(" "));
-            let to = self.cast.named(&words[at..].join(" "));
+        for split in 1..words.len() {
+            let from = self.cast.named(&words[..split].join(" "));
+            let to = self.cast.named(&words[split..].join(" "));
             if !from.is_empty() && !to.is_empty() {
                 return channels::between(&from, &to).collect();
             }
         }
 
         if let [from, to] = words[..] {
-            self.role(from, &channel.place);
-            self.role(to, &channel.place);
+            self.resolve_role(from, &channel.place);
+            self.resolve_role(to, &channel.place);
         } else {
             let message = format!("`{}` does not name two roles or two actors", channel.value);
             let place = &channel.place;
-            self.reader.mistake(place, message, self.both_ends());
+            self.reader.mistake(place, message, self.channel_help());
         }
         Vec::new()
     }
 }
 
 /// Parses the registers of an actor: each is a text with a name and a value, or a named value.
-fn registers_of(reader: &Reader, written: &NamedStrings) -> Vec<ShownRegister> {
-    if let Some((_, extra)) = written.get(REGISTERS_MAX) {
-        too_many_registers(reader, &extra.place);
+fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<ShownRegister> {
+    if let Some((_, extra)) = entries.get(REGISTERS_MAX) {
+        report_too_many_registers(reader, &extra.place);
     }
 
     let mut registers = Vec::new();
 
-    for (name, register) in written {
-        let text = words(reader, register);
-        let name = name.as_ref().map(|name| words(reader, name));
+    for (name, register) in entries {
+        let text = validate_label(reader, register);
+        let name = name.as_ref().map(|name| validate_label(reader, name));
 
         let parts = match &name {
             Some(name) => Some((name.as_str(), text.as_str())),
@@ -617,18 +645,19 @@ fn registers_of(reader: &Reader, written: &NamedStrings) -> Vec<ShownRegister> {
     registers
 }
 
-fn too_many_registers(reader: &Reader, place: &Place) {
+fn report_too_many_registers(reader: &Reader, span: &Place) {
     let message = format!("more than {REGISTERS_MAX} registers");
-    reader.mistake(place, message, "show only those that matter on this slide");
+    reader.mistake(span, message, "show only those that matter on this slide");
 }
 
 /// Returns a text for the picture, and reports an error if it is too long or has several lines.
-fn words(reader: &Reader, written: &Placed<String>) -> String {
-    let length = written.value.chars().count();
-    if length > WORDS_MAX || written.value.chars().any(char::is_control) {
-        let message =
-            format!("this text has {length} characters, but the picture has room for {WORDS_MAX}");
-        reader.mistake(&written.place, message, "shorten it to one line");
+fn validate_label(reader: &Reader, label: &Placed<String>) -> String {
+    let length = label.value.chars().count();
+    if length > LABEL_CHARS_MAX || label.value.chars().any(char::is_control) {
+        let message = format!(
+            "this text has {length} characters, but the picture has room for {LABEL_CHARS_MAX}"
+        );
+        reader.mistake(&label.place, message, "shorten it to one line");
     }
-    written.value.clone()
+    label.value.clone()
 }

@@ -72,13 +72,17 @@ pub fn record(
     run: &Linked,
     stops: &[Stop],
 ) -> Result<Recording, Unwritten> {
-    let (program, changed) = program(play, run);
-    let stage = stage(play, &program);
-    let parts = parts(scene, play, stage, run, stops)?;
+    let (program, changed) = program_for_run(play, run);
+    let stage = run_config_with_program(play, &program);
+    let parts = split_events_at_stops(scene, play, stage, run, stops)?;
     // A `find` continues an existing story. In a scene without one, the new story replaces it.
-    let is_told = !lines::read(scene).is_empty();
-    let goes_on = |find: &Find| is_told || find.is_dare;
-    let wordings = record::record(stage, play.find.as_ref().is_some_and(goes_on), &parts)?;
+    let has_story = !lines::read(scene).is_empty();
+    let continues_story = |find: &Find| has_story || find.is_dare;
+    let wordings = record::record(
+        stage,
+        play.find.as_ref().is_some_and(continues_story),
+        &parts,
+    )?;
 
     let sentences = stops.iter().zip(wordings);
     Ok(Recording {
@@ -99,9 +103,9 @@ pub fn record(
 ///
 /// If the run does not belong to this scene.
 pub fn sentences(play: &Play, run: &Linked) -> Result<Vec<Stop>, Unwritten> {
-    let (program, _) = program(play, run);
-    let stage = stage(play, &program);
-    let events = events(play, stage, run, &run.clicks, run.now)?;
+    let (program, _) = program_for_run(play, run);
+    let stage = run_config_with_program(play, &program);
+    let events = events_until(play, stage, run, &run.clicks, run.now)?;
     let moments = sentences::of_events(&play.words, stage.rules, &events, None);
 
     let stop = |moment: Moment| Stop {
@@ -120,7 +124,7 @@ pub fn sentences(play: &Play, run: &Linked) -> Result<Vec<Stop>, Unwritten> {
     Ok(stops)
 }
 
-fn stage<'p>(play: &'p Play, program: &'p Program) -> Stage<'p> {
+fn run_config_with_program<'p>(play: &'p Play, program: &'p Program) -> Stage<'p> {
     Stage {
         rules: Rules {
             program,
@@ -132,11 +136,11 @@ fn stage<'p>(play: &'p Play, program: &'p Program) -> Stage<'p> {
 
 /// Returns the protocol with the lines that the run has, and the `without` and `with` that give a
 /// scene these lines if the run has switched any.
-fn program(play: &Play, run: &Linked) -> (Arc<Program>, Option<ChangedLines>) {
+fn program_for_run(play: &Play, run: &Linked) -> (Arc<Program>, Option<ChangedLines>) {
     let Some(struck) = &run.struck else {
         return (play.program.clone(), None);
     };
-    let lacks = |label: &String| lacks(play, struck, label);
+    let lacks = |label: &String| run_lacks_label(play, struck, label);
 
     let labels = &play.whole.labels;
     let lacking = labels.iter().filter(|label| lacks(label));
@@ -152,7 +156,7 @@ fn program(play: &Play, run: &Linked) -> (Arc<Program>, Option<ChangedLines>) {
 }
 
 /// Whether a run in which these lines are `struck` out lacks the one with this label.
-fn lacks(play: &Play, struck: &[String], label: &String) -> bool {
+fn run_lacks_label(play: &Play, struck: &[String], label: &String) -> bool {
     if play.switchable().any(|switched| switched == label) {
         struck.contains(label)
     } else {
@@ -195,28 +199,35 @@ pub fn linked(play: &Play, address: &str) -> Linked {
 ///
 /// If the run does not belong to this scene.
 pub fn world(play: &Play, run: &Linked) -> Result<World, Unwritten> {
-    let (program, _) = program(play, run);
-    Ok(timeline(play, stage(play, &program), run, &run.clicks, run.now)?.world)
+    let (program, _) = program_for_run(play, run);
+    Ok(replay_until(
+        play,
+        run_config_with_program(play, &program),
+        run,
+        &run.clicks,
+        run.now,
+    )?
+    .world)
 }
 
 /// Returns the events of a run with these clicks, up to `end_ms`.
-fn events(
+fn events_until(
     play: &Play,
     stage: Stage<'_>,
     run: &Linked,
     clicks: &[Click],
-    end: u32,
+    end_ms: u32,
 ) -> Result<Vec<Event>, Unwritten> {
-    Ok(timeline(play, stage, run, clicks, end)?.events)
+    Ok(replay_until(play, stage, run, clicks, end_ms)?.events)
 }
 
 /// Replays a run with these clicks, up to `end_ms`.
-fn timeline(
+fn replay_until(
     play: &Play,
     stage: Stage<'_>,
     run: &Linked,
     clicks: &[Click],
-    end: u32,
+    end_ms: u32,
 ) -> Result<Timeline, Unwritten> {
     let failed = |why: String| Unwritten { nth: 0, why };
     if run.seed >= play.timings.len() {
@@ -235,18 +246,18 @@ fn timeline(
         .filter(|click| link::is_possible(play, click))
         .cloned()
         .collect();
-    let is_told = matches!(clicks.first(), Some(click) if click.act == Act::Leave(0));
+    let follows_story = matches!(clicks.first(), Some(click) if click.act == Act::Leave(0));
     let stage = Stage {
         rules: stage.rules,
-        told: is_told.then_some(&play.story.times),
+        told: follows_story.then_some(&play.story.times),
         ..play.stage(run.seed)
     };
-    let timeline = timeline::play(stage, &clicks, Until::Time(end));
+    let timeline = timeline::play(stage, &clicks, Until::Time(end_ms));
     timeline.map_err(|fault| failed(fault.message))
 }
 
 /// Splits the events of a run at the stops.
-fn parts(
+fn split_events_at_stops(
     scene: &Scene,
     play: &Play,
     stage: Stage<'_>,
@@ -259,7 +270,7 @@ fn parts(
     for stop in stops {
         // Time stands still while an author writes, so the next click may come at the same moment.
         let count = stop.clicks.unwrap_or(usize::MAX).min(run.clicks.len());
-        let events = events(play, stage, run, &run.clicks[..count], stop.at)?;
+        let events = events_until(play, stage, run, &run.clicks[..count], stop.at)?;
         let to = events.len().max(from);
         let known = earlier.iter().position(|sentence| sentence.say == stop.say);
         parts.push(Part {

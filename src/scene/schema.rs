@@ -376,7 +376,7 @@ key_types! {
     Option<RawCluster>, Table, |keys, name| keys.table(name).map(parse_cluster);
     RawSwitches, StringsOrTrue, |keys, name| parse_switches(keys, name);
     Vec<WrittenBeat>, Tables, |keys, name| parse_tables(keys, name, parse_beat);
-    Vec<WrittenAnswer>, Tables, |keys, name| parse_tables(keys, name, answer::written);
+    Vec<WrittenAnswer>, Tables, |keys, name| parse_tables(keys, name, answer::parse_answer);
     Vec<RawButton>, Tables, |keys, name| parse_tables(keys, name, parse_button);
 }
 

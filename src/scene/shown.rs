@@ -14,7 +14,7 @@ use crate::simulation::world::{Envelope, World};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of characters that a message shows in flight.
-const MESSAGE_MAX: usize = 28;
+const MESSAGE_CHARS_MAX: usize = 28;
 
 /// Returns the connections on which no message gets through in a world.
 pub fn cut(
@@ -60,19 +60,19 @@ impl ValueForm {
 pub fn message(program: &Program, cluster: &Cluster, envelope: &Envelope) -> String {
     let Envelope { message, shown, .. } = envelope;
     let text = if shown.is_empty() {
-        spelt_out(program, cluster, message)
+        default_message_label(program, cluster, message)
     } else {
         shown.clone()
     };
 
-    match text.char_indices().nth(MESSAGE_MAX) {
+    match text.char_indices().nth(MESSAGE_CHARS_MAX) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text,
     }
 }
 
 /// Returns the name of a message, followed by its arguments.
-fn spelt_out(program: &Program, cluster: &Cluster, message: &Message) -> String {
+fn default_message_label(program: &Program, cluster: &Cluster, message: &Message) -> String {
     let name = program.messages[message.name].replace('_', " ");
     let carried = message
         .carries
@@ -94,19 +94,19 @@ fn spelt_out(program: &Program, cluster: &Cluster, message: &Message) -> String 
 /// Returns the registers of an actor that the picture displays.
 pub fn registers(play: &Play, world: &World, id: ActorId) -> Vec<ShownRegister> {
     let values = &world.actors[id].registers;
-    self::values(play, world, id)
-        .map(|(nth, register, text, form)| ShownRegister {
+    self::format_register_values(play, world, id)
+        .map(|(register_id, register, text, form)| ShownRegister {
             name: register.in_picture().unwrap_or_default().to_string(),
             form,
             value: text,
-            raw: show::raw(&play.program, &play.cluster, &values[nth]),
+            raw: show::raw(&play.program, &play.cluster, &values[register_id]),
             register: register.name.clone(),
         })
         .collect()
 }
 
 /// Returns the displayed registers of an actor, each with the text and the form of its value.
-pub(super) fn values<'a>(
+pub(super) fn format_register_values<'a>(
     play: &'a Play,
     world: &'a World,
     id: ActorId,
@@ -114,31 +114,32 @@ pub(super) fn values<'a>(
     let Play {
         program, cluster, ..
     } = play;
-    let at = cluster.role(id);
+    let role = cluster.role(id);
     let values = &world.actors[id].registers;
 
     (0..)
         .map(RegisterId)
-        .zip(&program.roles[at].registers)
-        .filter_map(move |(nth, register)| {
-            let how = register.shown.as_ref()?;
-            let text = show::register(program, cluster, id, values, nth).unwrap_or_default();
-            let form = form(play, at, nth, how, &values[nth])
+        .zip(&program.roles[role].registers)
+        .filter_map(move |(register_id, register)| {
+            let template = register.shown.as_ref()?;
+            let text =
+                show::register(program, cluster, id, values, register_id).unwrap_or_default();
+            let form = graphical_form(play, role, register_id, template, &values[register_id])
                 .unwrap_or_else(|| ValueForm::Text(with_dashes(&text)));
-            Some((nth, register, text, form))
+            Some((register_id, register, text, form))
         })
 }
 
 /// Returns the form of a value that is more than text: a list, or a set of actors of one role.
-fn form(
+fn graphical_form(
     play: &Play,
     role: RoleId,
     register: RegisterId,
-    how: &RegisterText,
+    template: &RegisterText,
     value: &Value,
 ) -> Option<ValueForm> {
     let members = || channels::members(&play.program, role, register);
-    match (value, how.value.as_slice()) {
+    match (value, template.value.as_slice()) {
         (Value::List(all), []) => {
             // Initials keep the cells narrow.
             let items: Vec<String> = all
@@ -150,12 +151,12 @@ fn form(
                 .collect();
             let widest = items.iter().max_by_key(|item| item.chars().count());
             Some(ValueForm::Cells {
-                most: items.len(),
+                len_max: items.len(),
                 widest: widest.cloned().unwrap_or_default(),
                 items,
             })
         }
-        (Value::Set(set), []) => Some(dots(play, *set, members()?, false)),
+        (Value::Set(set), []) => Some(set_as_dots(play, *set, members()?, false)),
         // `{count(votes)}/{majority(acceptors)}`
         (
             Value::Set(set),
@@ -165,31 +166,33 @@ fn form(
                 TextPart::Value(of),
             ],
         ) if slash == "/" && *counted == Function::Count.of(Expr::Register(register)) => {
-            let (of, asks_majority) = match of {
-                Expr::Function(Function::Majority, all) => (everyone(all)?, true),
-                Expr::Function(Function::Count, all) => (everyone(all)?, false),
+            let (of, shows_majority) = match of {
+                Expr::Function(Function::Majority, all) => (role_of_full_set(all)?, true),
+                Expr::Function(Function::Count, all) => (role_of_full_set(all)?, false),
                 _ => return None,
             };
 
             // The dots of one role say nothing about a set of another.
             let is_of_role = members().is_none_or(|role| role == of);
-            is_of_role.then(|| dots(play, *set, of, asks_majority))
+            is_of_role.then(|| set_as_dots(play, *set, of, shows_majority))
         }
         _ => None,
     }
 }
 
 /// Returns a dot for each actor of a role. `member_bits` has a bit for each actor id in the set.
-fn dots(play: &Play, set: u64, role: RoleId, asks_majority: bool) -> ValueForm {
+fn set_as_dots(play: &Play, member_bits: u64, role: RoleId, shows_majority: bool) -> ValueForm {
     let actors = play.cluster.of(role);
     ValueForm::Dots {
-        members: actors.map(|actor| set >> actor.0 & 1 == 1).collect(),
-        asks_majority,
+        members: actors
+            .map(|actor| member_bits >> actor.0 & 1 == 1)
+            .collect(),
+        shows_majority,
     }
 }
 
 /// Returns the role if the expression is the set of all its actors.
-fn everyone(set: &Expr) -> Option<RoleId> {
+fn role_of_full_set(set: &Expr) -> Option<RoleId> {
     match set {
         Expr::Everyone(role) => Some(*role),
         _ => None,

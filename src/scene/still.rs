@@ -3,7 +3,7 @@
 
 use crate::scene::cast::Actor;
 use crate::scene::flight::Flight;
-use crate::scene::room::Room;
+use crate::scene::room::ReservedSpace;
 use crate::scene::{Scene, ShownRegister};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,8 +22,8 @@ pub struct Still {
 
 /// Lets a scene inherit from the picture that it continues. Messages, speech bubbles and highlights
 /// belong to one picture and are not inherited. Crashed actors are, unless the scene `lists_dead`.
-pub(super) fn go_on(scene: &mut Scene, earlier: &Scene, at: usize, lists_dead: bool) {
-    scene.still.begins = Some(earlier.still.begins.unwrap_or(at));
+pub(super) fn inherit_picture(scene: &mut Scene, earlier: &Scene, index: usize, lists_dead: bool) {
+    scene.still.begins = Some(earlier.still.begins.unwrap_or(index));
     if !lists_dead {
         scene.dead.clone_from(&earlier.dead);
     }
@@ -38,57 +38,60 @@ pub(super) fn go_on(scene: &mut Scene, earlier: &Scene, at: usize, lists_dead: b
         names.entry(*actor).or_insert_with(|| name.clone());
     }
 
-    let written = std::mem::replace(&mut scene.registers, earlier.registers.clone());
+    let own_registers = std::mem::replace(&mut scene.registers, earlier.registers.clone());
 
-    for (actor, registers) in written {
+    for (actor, registers) in own_registers {
         let shown = scene.registers.entry(actor).or_default();
         for register in registers {
-            if let Some(at) = put(shown, register) {
-                scene.still.changed.insert((actor, at));
+            if let Some(index) = upsert_register(shown, register) {
+                scene.still.changed.insert((actor, index));
             }
         }
     }
 }
 
 /// Replaces the register with the same name, or adds one. Returns its index if its value is new.
-fn put(shown: &mut Vec<ShownRegister>, register: ShownRegister) -> Option<usize> {
-    let Some(at) = shown.iter().position(|known| known.name == register.name) else {
-        shown.push(register);
-        return Some(shown.len() - 1);
+fn upsert_register(registers: &mut Vec<ShownRegister>, register: ShownRegister) -> Option<usize> {
+    let Some(index) = registers
+        .iter()
+        .position(|known| known.name == register.name)
+    else {
+        registers.push(register);
+        return Some(registers.len() - 1);
     };
-    let is_new = shown[at].value != register.value;
-    shown[at] = register;
-    is_new.then_some(at)
+    let is_new = registers[index].value != register.value;
+    registers[index] = register;
+    is_new.then_some(index)
 }
 
 /// Reserves the same space in all pictures of a series, so that no actor moves between them.
-pub(super) fn make_room(scenes: &mut [Scene]) {
-    let mut rooms: BTreeMap<usize, Room> = BTreeMap::new();
-    for (nth, scene) in scenes.iter().enumerate() {
+pub(super) fn reserve_space_per_series(scenes: &mut [Scene]) {
+    let mut spaces: BTreeMap<usize, ReservedSpace> = BTreeMap::new();
+    for (index, scene) in scenes.iter().enumerate() {
         if scene.play.is_some() {
             continue;
         }
 
-        let room = rooms.entry(series(nth, scene)).or_default();
+        let space = spaces.entry(series_start_index(index, scene)).or_default();
         for (actor, shown) in &scene.registers {
-            room.hold(*actor, shown.iter().map(|register| &register.form));
+            space.reserve_for_registers(*actor, shown.iter().map(|register| &register.form));
         }
         for Flight {
             from, to, label, ..
         } in &scene.still.flights
         {
-            room.carry(*from, *to, label);
+            space.reserve_for_message(*from, *to, label);
         }
     }
 
-    for (nth, scene) in scenes.iter_mut().enumerate() {
-        if let Some(room) = rooms.get(&series(nth, scene)) {
-            room.give(scene);
+    for (index, scene) in scenes.iter_mut().enumerate() {
+        if let Some(space) = spaces.get(&series_start_index(index, scene)) {
+            space.apply_to_scene(scene);
         }
     }
 }
 
 /// Returns the index of the first picture of the series to which a scene belongs.
-fn series(nth: usize, scene: &Scene) -> usize {
-    scene.still.begins.unwrap_or(nth)
+fn series_start_index(scene_index: usize, scene: &Scene) -> usize {
+    scene.still.begins.unwrap_or(scene_index)
 }

@@ -23,7 +23,7 @@ use crate::story::{Beats, WrittenBeat, beats, mistakes, reading_ms, sentences};
 const ARRIVALS_MAX: usize = 20;
 
 /// Returns the error for a move that cannot be replayed. Its index is of no use to authors.
-fn cannot(_: usize) -> RuntimeError {
+fn invalid_move_error(_: usize) -> RuntimeError {
     RuntimeError {
         message: "a move that does not fit".to_string(),
         range: 0..0,
@@ -39,9 +39,9 @@ impl Play {
     /// If it cannot be played.
     pub fn follow_moves(&mut self, moves: &[Move], repeats_from: Option<usize>) -> Computed<()> {
         // Searches begin with no actor isolated, so the story first heals those that are.
-        let begins = self.told_world();
+        let start = self.told_world();
         let mut steps = Vec::new();
-        for (actor, state) in (0..).map(ActorId).zip(&begins.actors) {
+        for (actor, state) in (0..).map(ActorId).zip(&start.actors) {
             if state.is_cut_off() {
                 steps.push(Step::Actor(Fault::Heal, actor));
             }
@@ -51,25 +51,32 @@ impl Play {
         let (once, again) = moves.split_at(again);
 
         let mut world = self.searched();
-        steps.extend(moves::replay(self.rules(), &mut world, once, self.drive).map_err(cannot)?);
-        steps.extend(self.let_arrive(&mut world).map_err(cannot)?);
+        steps.extend(
+            moves::replay(self.rules(), &mut world, once, self.drive)
+                .map_err(invalid_move_error)?,
+        );
+        steps.extend(
+            self.deliver_remaining_messages(&mut world)
+                .map_err(invalid_move_error)?,
+        );
 
-        let told = self.story.beats.iter().zip(&self.told);
-        let mut beats: Beats = told
+        let scripted = self.story.beats.iter().zip(&self.told);
+        let mut beats: Beats = scripted
             .map(|(beat, steps)| (beat.clone(), steps.clone()))
             .collect();
         beats.extend(beats::of(
             &self.words,
             self.rules(),
             self.drive,
-            &begins,
+            &start,
             &steps,
         )?);
 
         // The loop has beats of its own, and the first of them says that it repeats.
         let first = beats.len();
         let opening = world.clone();
-        let steps = moves::replay(self.rules(), &mut world, again, self.drive).map_err(cannot)?;
+        let steps = moves::replay(self.rules(), &mut world, again, self.drive)
+            .map_err(invalid_move_error)?;
 
         beats.extend(beats::of(
             &self.words,
@@ -83,15 +90,15 @@ impl Play {
             let text = format!("{} {}", self.words.of("repeats"), beat.text);
             beat.text = text.trim().to_string();
         }
-        self.take_beats(beats)?;
+        self.set_story_beats(beats)?;
 
         let Some(claim) = self.find.as_ref().map(|find| find.claim) else {
             return Ok(());
         };
 
         if repeats_from.is_some() {
-            let before = (0..first).map(|nth| self.story.events_of(nth).len());
-            self.show_missing(claim, before.sum());
+            let before = (0..first).map(|index| self.story.events_of(index).len());
+            self.set_liveness_verdict(claim, before.sum());
         } else if self.program.claims[claim].kind == ClaimKind::Possible {
             self.story.endless = verdict::stuck(self, claim);
             self.story.verdict = self.story.endless.clone();
@@ -101,7 +108,7 @@ impl Play {
 
     /// After a run that breaks a `possible` claim, delivers the messages in flight, unless the
     /// protocol can lose them: readers see a deadlock best when nothing moves any more.
-    fn let_arrive(&self, world: &mut World) -> Result<Vec<Step>, usize> {
+    fn deliver_remaining_messages(&self, world: &mut World) -> Result<Vec<Step>, usize> {
         let find = self.find.as_ref();
         let kind = find.map(|find| &self.program.claims[find.claim].kind);
         if kind != Some(&ClaimKind::Possible) || !self.program.loses_nothing {
@@ -133,21 +140,21 @@ impl Play {
     }
 
     /// Ends the story with the verdict that an `eventually` claim is broken.
-    fn show_missing(&mut self, claim: ClaimId, before: usize) {
-        self.story.endless = verdict::endless(self, claim, before);
+    fn set_liveness_verdict(&mut self, claim: ClaimId, n_events_before_loop: usize) {
+        self.story.endless = verdict::endless(self, claim, n_events_before_loop);
         self.story.verdict = self.story.endless.clone();
     }
 
     /// Finds a run for the author's story. Returns `None` after errors, which go to `reader`.
-    pub(super) fn follow_story(&mut self, story: &[WrittenBeat], reader: &Reader) -> Option<()> {
-        let goes_on = self.find.is_some();
-        let (beats, missing) = solve(story, self.stage(0), goes_on, reader)?;
+    pub(super) fn solve_story(&mut self, story: &[WrittenBeat], reader: &Reader) -> Option<()> {
+        let has_find = self.find.is_some();
+        let (beats, missing) = solve(story, self.stage(0), has_find, reader)?;
 
-        if goes_on {
+        if has_find {
             self.told = beats.iter().map(|(_, steps)| steps.clone()).collect();
         }
 
-        self.take_beats(beats)
+        self.set_story_beats(beats)
             .map_err(|fault| reader.report(mistakes::fault(&self.program, &fault, &self.place)))
             .ok()?;
 
@@ -163,7 +170,7 @@ impl Play {
                 .iter()
                 .filter(|step| events.next_if_eq(step).is_some())
                 .count();
-            self.show_missing(claim, before);
+            self.set_liveness_verdict(claim, before);
         }
 
         // Readers can undo every fault that happens to an actor in a story. An actor restarts only
@@ -185,7 +192,7 @@ impl Play {
 
     /// Runs a demo, and narrates it with the sentences of the protocol. Returns `None` after
     /// errors, which go to `reader`.
-    pub(super) fn follow_demo(
+    pub(super) fn narrate_demo(
         &mut self,
         demo: &[(WrittenClick, Place)],
         reader: &Reader,
@@ -195,14 +202,14 @@ impl Play {
 
         let (rules, drive) = (self.rules(), self.drive);
         let beats = beats::of(&self.words, rules, drive, &self.opening, &steps);
-        let taken = beats.and_then(|beats| self.take_beats(beats));
+        let taken = beats.and_then(|beats| self.set_story_beats(beats));
         taken
             .map_err(|fault| reader.report(mistakes::fault(&self.program, &fault, &self.place)))
             .ok()
     }
 
     /// Makes these beats the story: schedules their steps, plays the run and judges it.
-    fn take_beats(&mut self, beats: Beats) -> Computed<()> {
+    fn set_story_beats(&mut self, beats: Beats) -> Computed<()> {
         let untold = beats.iter().map(|(beat, steps)| Untold {
             steps,
             reading_ms: reading_ms(&beat.text),

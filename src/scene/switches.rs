@@ -15,38 +15,38 @@ use crate::table::keyed::Placed;
 /// Returns a variant for each line that readers may switch, and the labels of those that need none
 /// because switching them restores the protocol. Unknown labels, and variants that cannot be built,
 /// are reported to `reader`.
-pub(super) fn of(
+pub(super) fn build_switch_variants(
     raw: &RawScene,
     play: &Play,
-    open: impl Fn(&RawScene, &Reader) -> Option<Play>,
+    build_play: impl Fn(&RawScene, &Reader) -> Option<Play>,
     reader: &Reader,
 ) -> (Vec<Play>, Vec<String>) {
-    let labels = labels(raw, play, reader);
-    let (back, out): (Vec<_>, Vec<_>) = labels
+    let labels = resolve_switch_labels(raw, play, reader);
+    let (restoring, changing): (Vec<_>, Vec<_>) = labels
         .into_iter()
         .partition(|label| play.without.contains(&label.value) || play.with.contains(&label.value));
 
     // A line that readers put back only repairs the protocol. But if they are dared to do
     // something, they want to know whether that is still possible.
-    let (searched, back) = match play.find.as_ref().is_some_and(|find| find.is_dare) {
-        true => (back, Vec::new()),
-        false => (Vec::new(), back),
+    let (searched, restoring) = match play.find.as_ref().is_some_and(|find| find.is_dare) {
+        true => (restoring, Vec::new()),
+        false => (Vec::new(), restoring),
     };
 
-    let variants = out
+    let variants = changing
         .iter()
         .chain(&searched)
-        .filter_map(|label| variant(raw, play, label, &open, reader));
-    let back = back.into_iter().map(|label| label.value);
-    (variants.collect(), back.collect())
+        .filter_map(|label| build_switch_variant(raw, play, label, &build_play, reader));
+    let restoring = restoring.into_iter().map(|label| label.value);
+    (variants.collect(), restoring.collect())
 }
 
 /// Builds the variant in which the lines with this label are switched.
-fn variant(
+fn build_switch_variant(
     raw: &RawScene,
     play: &Play,
     label: &Placed<String>,
-    open: &impl Fn(&RawScene, &Reader) -> Option<Play>,
+    build_play: &impl Fn(&RawScene, &Reader) -> Option<Play>,
     reader: &Reader,
 ) -> Option<Play> {
     let mut variant = raw.to_variant();
@@ -54,21 +54,21 @@ fn variant(
     let before = variant.without.len() + variant.with.len();
     variant.without.retain(is_other);
     variant.with.retain(is_other);
-    let is_back = variant.without.len() + variant.with.len() < before;
+    let is_restored = variant.without.len() + variant.with.len() < before;
 
-    let (changed, lacks_it) = if play.lacks(&label.value) {
+    let (changed, preposition) = if play.lacks(&label.value) {
         (&mut variant.with, "with")
     } else {
         (&mut variant.without, "without")
     };
-    if !is_back {
+    if !is_restored {
         changed.push(label.clone());
     }
 
     // The errors of the scene itself have been reported, so they go to a throwaway reader. A
     // failure here is due to the switched line.
-    let Some(mut variant) = open(&variant, &Reader::new(&reader.source)) else {
-        let message = format!("this scene cannot start {lacks_it} `{}`", label.value);
+    let Some(mut variant) = build_play(&variant, &Reader::new(&reader.source)) else {
+        let message = format!("this scene cannot start {preposition} `{}`", label.value);
         let help = "remove it from `switches`, or start the scene earlier";
         return reader.mistake(&label.place, message, help).none();
     };
@@ -80,7 +80,7 @@ fn variant(
 }
 
 /// Returns the valid labels in `switches`, each once.
-fn labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Placed<String>> {
+fn resolve_switch_labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Placed<String>> {
     match &raw.switches.all {
         Some(place) => {
             if play.whole.labels.is_empty() {
@@ -105,7 +105,8 @@ fn labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Placed<String>> {
                 if known.iter().any(|it| it.value == label.value) {
                     let message = format!("`{}` is listed twice", label.value);
                     reader.mistake(&label.place, message, "remove one of them");
-                } else if self::label(&play.whole, &play.protocol, label, reader).is_some() {
+                } else if self::resolve_label(&play.whole, &play.protocol, label, reader).is_some()
+                {
                     known.push(label.clone());
                 }
             }
@@ -117,7 +118,7 @@ fn labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Placed<String>> {
 
 /// Returns the labels of the lines that a scene lacks. Reports unknown labels, and warns about
 /// entries of `with` and `without` that change nothing.
-pub(super) fn lacking(
+pub(super) fn resolve_omitted_labels(
     program: &Program,
     protocol: &str,
     raw: &RawScene,
@@ -126,7 +127,7 @@ pub(super) fn lacking(
     let mut lacking = program.off.clone();
 
     for label in &raw.with {
-        let Some(id) = self::label(program, protocol, label, reader) else {
+        let Some(id) = self::resolve_label(program, protocol, label, reader) else {
             continue;
         };
 
@@ -141,7 +142,7 @@ pub(super) fn lacking(
     }
 
     for label in &raw.without {
-        let Some(id) = self::label(program, protocol, label, reader) else {
+        let Some(id) = self::resolve_label(program, protocol, label, reader) else {
             continue;
         };
 
@@ -159,7 +160,7 @@ pub(super) fn lacking(
 }
 
 /// Looks up a label in the protocol, and reports an error if there is none.
-pub(super) fn label(
+pub(super) fn resolve_label(
     program: &Program,
     protocol: &str,
     label: &Placed<String>,

@@ -39,15 +39,15 @@ pub struct JudgedBy {
 
 impl JudgedBy {
     /// Adds a claim, unless it is about the future, which no single step or state decides.
-    fn add(&mut self, play: &Play, id: ClaimId) {
+    fn add_claim(&mut self, play: &Play, id: ClaimId) {
         let (program, words) = (&play.program, &*play.words);
         let claim = &program.claims[id];
         match claim.kind {
             ClaimKind::Never(_) => {
                 // The change of a register makes a whole sentence, which needs no heading before
                 // it.
-                let is_told = claim.register.is_some() && claim.say.is_empty();
-                let heading = if is_told {
+                let needs_only_sign = claim.register.is_some() && claim.say.is_empty();
+                let heading = if needs_only_sign {
                     "✕".to_string()
                 } else {
                     format!("✕ {}", capitalized(&never_broken(words, program, claim)))
@@ -55,18 +55,18 @@ impl JudgedBy {
                 self.steps.push((heading, id));
             }
             ClaimKind::Eventually | ClaimKind::Possible => {}
-            _ => self.claims.push((heading(words, claim), id)),
+            _ => self.claims.push((verdict_heading(words, claim), id)),
         }
     }
 }
 
 /// Finds the claims by which the runs of a scene are judged.
 pub fn judged_by(play: &Play) -> JudgedBy {
-    let mut judged_by = JudgedBy::default();
+    let mut judged = JudgedBy::default();
     let asked = play.find.as_ref().map(|find| find.claim);
-    if let Some(asked) = asked.or_else(|| broken_in_story(play)) {
-        judged_by.add(play, asked);
-        return judged_by;
+    if let Some(asked) = asked.or_else(|| invariant_broken_by_story(play)) {
+        judged.add_claim(play, asked);
+        return judged;
     }
 
     for (id, claim) in play.program.numbered_claims() {
@@ -78,14 +78,14 @@ pub fn judged_by(play: &Play) -> JudgedBy {
 
         let is_cheap = || claim.register.is_some() || cost_of(claim, &play.cluster) <= JUDGED_MAX;
         if is_judged && is_cheap() {
-            judged_by.add(play, id);
+            judged.add_claim(play, id);
         }
     }
-    judged_by
+    judged
 }
 
 /// Returns the invariant that the story breaks on purpose. Others may break before it.
-fn broken_in_story(play: &Play) -> Option<ClaimId> {
+fn invariant_broken_by_story(play: &Play) -> Option<ClaimId> {
     let mut until = play.story.beats.iter().flat_map(|beat| &beat.until);
     until.find_map(|until| match until {
         Until::Holds(broken, false) => play.program.claim(&broken.name),
@@ -101,11 +101,11 @@ pub fn called(words: &Words, name: &str) -> String {
 /// Says that a claim about steps is broken, with its own sentence if it has one: `“highest of
 /// acceptors never decreases” does not hold`. There is no full stop, because the values follow.
 pub fn never_broken(words: &Words, program: &Program, claim: &Claim) -> String {
-    if let [TextPart::Words(said)] = &claim.say[..] {
-        return said.trim_end_matches('.').to_string();
+    if let [TextPart::Words(sentence)] = &claim.say[..] {
+        return sentence.trim_end_matches('.').to_string();
     }
 
-    let what = match claim.register {
+    let subject = match claim.register {
         Some((role, register)) => {
             let role = &program.roles[role];
             let register = role.registers[register].called();
@@ -121,7 +121,7 @@ pub fn never_broken(words: &Words, program: &Program, claim: &Claim) -> String {
         Some(Never::Ends) | None => "never_ends",
     };
 
-    let name = words.with(never, &[("name", &what)]);
+    let name = words.with(never, &[("name", &subject)]);
     let name = words.with("quoted", &[("name", &name)]);
     words.with("is_broken", &[("claim", &name)])
 }
@@ -129,8 +129,8 @@ pub fn never_broken(words: &Words, program: &Program, claim: &Claim) -> String {
 /// Returns `✕ “Agreement” does not hold`, or only the sign if the claim has a sentence of its own.
 ///
 /// A goal may be something bad that can happen, so it gets no tick.
-fn heading(words: &Words, claim: &Claim) -> String {
-    let (sign, comes_to) = match claim.kind {
+fn verdict_heading(words: &Words, claim: &Claim) -> String {
+    let (sign, key) = match claim.kind {
         ClaimKind::Goal => ('●', "is_reached"),
         _ => ('✕', "is_broken"),
     };
@@ -139,14 +139,14 @@ fn heading(words: &Words, claim: &Claim) -> String {
     }
 
     let name = called(words, &claim.name);
-    let what = words.with(comes_to, &[("claim", &name)]);
-    capitalized(&format!("{sign} {what}"))
+    let phrase = words.with(key, &[("claim", &name)]);
+    capitalized(&format!("{sign} {phrase}"))
 }
 
 /// Judges the events of a run from the opening of its scene. Returns `None` if no claim is broken
 /// and no goal is reached.
 pub fn of(play: &Play, events: &[Event]) -> Option<RunVerdict> {
-    let time = |events: &[Event], nth: usize| events.get(nth).map(|event| event.at);
+    let time = |events: &[Event], index: usize| events.get(index).map(|event| event.at);
     // Replaying events cannot show that a run never ends. The verdict of the search is reused if
     // this run has its decisive event at the same time as the story.
     if let Some(endless) = &play.story.endless
@@ -155,9 +155,9 @@ pub fn of(play: &Play, events: &[Event]) -> Option<RunVerdict> {
         return Some(endless.clone());
     }
 
-    let asked = judged_by(play);
+    let judged = judged_by(play);
     let mut world = play.opening.clone();
-    for (nth, event) in events.iter().enumerate() {
+    for (index, event) in events.iter().enumerate() {
         let before = world.clone();
         let _ = world.apply(play.rules(), event.step);
 
@@ -165,13 +165,13 @@ pub fn of(play: &Play, events: &[Event]) -> Option<RunVerdict> {
         let is_judged = event.happened.begins(play.rules()).is_none();
         let actor = event.happened.actor;
         let step = is_judged
-            .then(|| broken_step(play, &asked, actor, &before, &world))
+            .then(|| describe_step_violation(play, &judged, actor, &before, &world))
             .flatten()
             .map(|words| (words, false));
 
-        if let Some((words, is_goal)) = step.or_else(|| judged_state(play, &asked, &world)) {
+        if let Some((words, is_goal)) = step.or_else(|| judge_state(play, &judged, &world)) {
             return Some(RunVerdict {
-                event: nth,
+                event: index,
                 at: event.at,
                 words,
                 is_goal,
@@ -183,47 +183,48 @@ pub fn of(play: &Play, events: &[Event]) -> Option<RunVerdict> {
 }
 
 /// Describes the first claim about steps that a step of this actor breaks.
-fn broken_step(
+fn describe_step_violation(
     play: &Play,
-    asked: &JudgedBy,
+    judged: &JudgedBy,
     actor: ActorId,
     before: &World,
     after: &World,
 ) -> Option<String> {
-    asked.steps.iter().find_map(|(heading, id)| {
+    judged.steps.iter().find_map(|(heading, id)| {
         let claim = &play.program.claims[*id];
         if let Some((_, register)) = claim.register {
             let before = &before.actors[actor].registers;
             let after = &after.actors[actor].registers;
             let is_broken = breaks(claim, play.cluster.role(actor), before, after);
-            return is_broken.then(|| stepped(play, heading, register, actor, before, after));
+            return is_broken
+                .then(|| describe_register_change(play, heading, register, actor, before, after));
         }
 
         let before = values_in(play.rules(), &claim.condition, before).into_iter();
         let after = values_in(play.rules(), &claim.condition, after);
-        followed(play, heading, claim.never()?, before.zip(after))
+        describe_value_change(play, heading, claim.never()?, before.zip(after))
     })
 }
 
 /// Describes the first invariant that a world breaks, or the goal that it reaches. The flag is true
 /// for a goal.
-fn judged_state(play: &Play, asked: &JudgedBy, world: &World) -> Option<(String, bool)> {
-    asked.claims.iter().find_map(|(heading, id)| {
+fn judge_state(play: &Play, judged: &JudgedBy, world: &World) -> Option<(String, bool)> {
+    judged.claims.iter().find_map(|(heading, id)| {
         let claim = &play.program.claims[*id];
         let is_goal = claim.kind == ClaimKind::Goal;
         // A claim that cannot be evaluated is not broken.
-        let is_so = holds_in(play.rules(), &claim.condition, world) == Ok(is_goal);
-        is_so.then(|| (in_words(play, heading, claim, world), is_goal))
+        let is_decided = holds_in(play.rules(), &claim.condition, world) == Ok(is_goal);
+        is_decided.then(|| (describe_state_verdict(play, heading, claim, world), is_goal))
     })
 }
 
 /// Returns the verdict on a story that breaks an `eventually` claim: it ends without what must
 /// happen, or it repeats everything after its first `n_events_before_loop` events for ever.
-pub fn endless(play: &Play, claim: ClaimId, before: usize) -> Option<RunVerdict> {
+pub fn endless(play: &Play, claim: ClaimId, n_events_before_loop: usize) -> Option<RunVerdict> {
     let events = play.story.events();
     let words = &play.words;
     let claim = &play.program.claims[claim];
-    let repeats_from = (before < events.len()).then_some(before);
+    let repeats_from = (n_events_before_loop < events.len()).then_some(n_events_before_loop);
 
     let words = if claim.say.is_empty() {
         let is_broken = words.with("is_broken", &[("claim", &called(words, &claim.name))]);
@@ -234,9 +235,15 @@ pub fn endless(play: &Play, claim: ClaimId, before: usize) -> Option<RunVerdict>
         format!("{is_broken}: {why}.")
     } else {
         let steps = events.iter().map(|event| event.step);
-        let missing = forever::missing_for(claim, play.rules(), &play.opening, steps, before);
+        let missing = forever::missing_for(
+            claim,
+            play.rules(),
+            &play.opening,
+            steps,
+            n_events_before_loop,
+        );
         let members = missing.unwrap_or_default();
-        said_for(play.rules(), claim, &play.last_world(), members)
+        said_for(play.rules(), claim, &play.world_after_story(), members)
     };
 
     let words = capitalized(&format!("✕ {words}"));
@@ -269,7 +276,7 @@ pub fn stuck(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
         let claim = called(words, &claim.name);
         format!("{}.", words.with("is_out_of_reach", &[("claim", &claim)]))
     } else {
-        said_for(play.rules(), claim, &play.last_world(), Vec::new())
+        said_for(play.rules(), claim, &play.world_after_story(), Vec::new())
     };
 
     let words = capitalized(&format!("✕ {words}"));
@@ -285,7 +292,7 @@ pub fn stuck(play: &Play, claim: ClaimId) -> Option<RunVerdict> {
 }
 
 /// Describes a step that broke a step invariant about a register.
-fn stepped(
+fn describe_register_change(
     play: &Play,
     heading: &str,
     register: RegisterId,
@@ -313,14 +320,14 @@ fn stepped(
 
 /// Describes a step that broke a step invariant about a value, for the first members for which it
 /// did. `changes` has the value before and after the step for each combination of members.
-fn followed(
+fn describe_value_change(
     play: &Play,
     heading: &str,
     never: Never,
-    mut all: impl Iterator<Item = (MemberValue, MemberValue)>,
+    mut changes: impl Iterator<Item = (MemberValue, MemberValue)>,
 ) -> Option<String> {
     let value = |value: &Value| show::value(&play.program, &play.cluster, value);
-    all.find_map(|((of, before), (_, after))| {
+    changes.find_map(|((members, before), (_, after))| {
         // A value that cannot be computed breaks nothing.
         let (Ok(before), Ok(after)) = (before, after) else {
             return None;
@@ -337,9 +344,9 @@ fn followed(
                 play.words.with("value_changed", &parts)
             }
         };
-        if !of.is_empty() {
-            let of: Vec<String> = of.iter().map(value).collect();
-            let parts = [("which", of.join(", ")), ("change", what)];
+        if !members.is_empty() {
+            let members: Vec<String> = members.iter().map(value).collect();
+            let parts = [("which", members.join(", ")), ("change", what)];
             let parts = parts.each_ref().map(|(name, text)| (*name, text.as_str()));
             what = play.words.with("for_which", &parts);
         }
@@ -350,29 +357,29 @@ fn followed(
 
 /// Describes the verdict on a world: with the sentence of the claim, or else with the values that
 /// decide it.
-fn in_words(play: &Play, heading: &str, claim: &Claim, world: &World) -> String {
-    let (said, found) = decided(play.rules(), claim, world);
-    if !said.is_empty() {
-        return capitalized(&format!("{heading} {said}"));
+fn describe_state_verdict(play: &Play, heading: &str, claim: &Claim, world: &World) -> String {
+    let (sentence, found) = explain_claim(play.rules(), claim, world);
+    if !sentence.is_empty() {
+        return capitalized(&format!("{heading} {sentence}"));
     }
 
-    let all: Vec<String> = found
+    let phrases: Vec<String> = found
         .iter()
-        .map(|(actor, read)| held(play, world, *actor, read))
+        .map(|(actor, read)| describe_actor_values(play, world, *actor, read))
         .collect();
-    if all.is_empty() {
+    if phrases.is_empty() {
         return format!("{heading}.");
     }
 
     // A list or a set contains commas of its own.
-    let has_commas = all.iter().any(|words| words.contains(','));
+    let has_commas = phrases.iter().any(|words| words.contains(','));
     let comma = if has_commas { "; " } else { ", " };
-    format!("{heading}: {}.", all.join(comma))
+    format!("{heading}: {}.", phrases.join(comma))
 }
 
 /// Returns the sentence of a claim that is broken or reached in a world; empty if it has none.
 pub fn said(rules: Rules<'_>, claim: &Claim, world: &World) -> String {
-    decided(rules, claim, world).0
+    explain_claim(rules, claim, world).0
 }
 
 /// Returns the sentence of a claim about the future, for the members for which it fails.
@@ -388,10 +395,10 @@ pub fn said_for(rules: Rules<'_>, claim: &Claim, world: &World, members: Vec<Val
 /// Returns the registers that decide whether a claim holds in a world.
 pub fn decides(rules: Rules<'_>, claim: &Claim, world: &World) -> Vec<(ActorId, RegisterId)> {
     let mut registers = Vec::new();
-    for (actor, all) in decided(rules, claim, world).1 {
-        for read in all {
-            if let Read::Register(at) = read {
-                registers.push((actor, at));
+    for (actor, reads) in explain_claim(rules, claim, world).1 {
+        for read in reads {
+            if let StateRead::Register(register) = read {
+                registers.push((actor, register));
             }
         }
     }
@@ -399,56 +406,61 @@ pub fn decides(rules: Rules<'_>, claim: &Claim, world: &World) -> Vec<(ActorId, 
 }
 
 /// Returns the sentence of a claim, and the values of each actor that decide it.
-fn decided(rules: Rules<'_>, claim: &Claim, world: &World) -> (String, Vec<(ActorId, Vec<Read>)>) {
+fn explain_claim(
+    rules: Rules<'_>,
+    claim: &Claim,
+    world: &World,
+) -> (String, Vec<(ActorId, Vec<StateRead>)>) {
     let Rules { program, cluster } = rules;
     let seen = Observation::of(world, &claim.condition);
-    let mut deciding = Deciding {
+    let mut collector = WitnessCollector {
         frame: seen.frame(rules),
         found: Vec::new(),
     };
 
-    deciding.read(&claim.condition.body);
+    collector.collect_reads(&claim.condition.body);
 
     // The locals that were read last are still there: they are the witnesses that the sentence
     // names.
-    let said = show::text_so_far(program, cluster, &claim.say, &mut deciding.frame);
-    (said, deciding.found)
+    let sentence = show::text_so_far(program, cluster, &claim.say, &mut collector.frame);
+    (sentence, collector.found)
 }
 
 /// Describes the values that were read of an actor: `proposer 1 has phase elected and request 2`.
-fn held(play: &Play, world: &World, actor: ActorId, read: &[Read]) -> String {
+fn describe_actor_values(play: &Play, world: &World, actor: ActorId, read: &[StateRead]) -> String {
     let state = &world.actors[actor];
     let role = &play.program.roles[play.cluster.role(actor)];
-    let all = read.iter().map(|read| match read {
-        Read::Register(at) => {
-            let value = show::value(&play.program, &play.cluster, &state.registers[*at]);
-            format!("{} {value}", role.registers[*at].called())
+    let phrases = read.iter().map(|read| match read {
+        StateRead::Register(register) => {
+            let value = show::value(&play.program, &play.cluster, &state.registers[*register]);
+            format!("{} {value}", role.registers[*register].called())
         }
-        Read::Life if state.alive => play.words.of("not_crashed").to_string(),
-        Read::Life => play.words.of("crashed").to_string(),
+        StateRead::Alive if state.alive => play.words.of("not_crashed").to_string(),
+        StateRead::Alive => play.words.of("crashed").to_string(),
     });
 
-    let all = play.words.joined(all);
+    let phrases = play.words.joined(phrases);
     let name = show::actor(&play.program, &play.cluster, actor);
-    play.words.with("has", &[("who", &name), ("values", &all)])
+    play.words
+        .with("has", &[("who", &name), ("values", &phrases)])
 }
 
 /// A part of an actor's state that a claim has read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Read {
+enum StateRead {
     Register(RegisterId),
     /// Whether it is up.
-    Life,
+    Alive,
 }
 
 /// Collects the values that decide a claim, in the order in which they are read.
-struct Deciding<'a> {
+struct WitnessCollector<'a> {
     frame: Frame<'a>,
-    found: Vec<(ActorId, Vec<Read>)>,
+    found: Vec<(ActorId, Vec<StateRead>)>,
 }
 
-impl Deciding<'_> {
-    fn note(&mut self, actor: ActorId, read: Read) {
+impl WitnessCollector<'_> {
+    fn record_read(&mut self, actor: ActorId, read: StateRead) {
         match self.found.iter_mut().find(|(known, _)| *known == actor) {
             Some((_, all)) if all.contains(&read) => {}
             Some((_, all)) => all.push(read),
@@ -456,48 +468,48 @@ impl Deciding<'_> {
         }
     }
 
-    fn read(&mut self, expr: &Expr) {
+    fn collect_reads(&mut self, expr: &Expr) {
         match expr {
             Expr::RegisterOf(actor, _, register) => {
-                self.read(actor);
+                self.collect_reads(actor);
                 if let Ok(actor) = self.frame.actor(actor) {
-                    self.note(actor, Read::Register(*register));
+                    self.record_read(actor, StateRead::Register(*register));
                 }
             }
             Expr::Function(function, inner) => {
-                self.read(inner);
+                self.collect_reads(inner);
                 if let (Function::Alive, Ok(actor)) = (function, self.frame.actor(inner)) {
-                    self.note(actor, Read::Life);
+                    self.record_read(actor, StateRead::Alive);
                 }
             }
             // If one operand decides the result, the other does not matter.
             Expr::Binary(operator @ (Operator::And | Operator::Or), a, b) => {
                 let decided = Ok(*operator == Operator::Or);
                 if self.frame.truth(a) == decided {
-                    self.read(a);
+                    self.collect_reads(a);
                 } else if self.frame.truth(b) == decided {
-                    self.read(b);
+                    self.collect_reads(b);
                 } else {
-                    self.read(a);
-                    self.read(b);
+                    self.collect_reads(a);
+                    self.collect_reads(b);
                 }
             }
             Expr::Conditional(condition, a, b) => {
-                self.read(condition);
+                self.collect_reads(condition);
                 let holds = self.frame.truth(condition) == Ok(true);
-                self.read(if holds { a } else { b });
+                self.collect_reads(if holds { a } else { b });
             }
             Expr::Each(each, first, names, domain, body) => {
-                self.read(domain);
+                self.collect_reads(domain);
                 let domain = self.frame.value(domain);
                 let all = domain.and_then(|all| members_of(&all)).unwrap_or_default();
 
                 let first = usize::from(*first);
-                self.each(*each, first..first + names.len(), &all, body);
+                self.collect_quantifier_reads(*each, first..first + names.len(), &all, body);
             }
             _ => {
                 for inner in visit::inside(expr) {
-                    self.read(inner);
+                    self.collect_reads(inner);
                 }
             }
         }
@@ -505,22 +517,28 @@ impl Deciding<'_> {
 
     /// Collects the reads of the first members that decide a quantifier, or of all members if no
     /// single choice does.
-    fn each(&mut self, each: Each, locals: Range<usize>, all: &[Value], body: &Expr) {
-        let decided = Ok(each == Each::Some);
-        let takes_one = matches!(each, Each::All | Each::Some);
+    fn collect_quantifier_reads(
+        &mut self,
+        quantifier: Each,
+        locals: Range<usize>,
+        members: &[Value],
+        body: &Expr,
+    ) {
+        let decided = Ok(quantifier == Each::Some);
+        let takes_one = matches!(quantifier, Each::All | Each::Some);
 
         let is_read = takes_one
-            && self.any(locals.clone(), all, &mut |it| {
-                let decides = it.frame.truth(body) == decided;
+            && self.try_each_binding(locals.clone(), members, &mut |collector| {
+                let decides = collector.frame.truth(body) == decided;
                 if decides {
-                    it.read(body);
+                    collector.collect_reads(body);
                 }
                 decides
             });
 
         if !is_read {
-            self.any(locals, all, &mut |it| {
-                it.read(body);
+            self.try_each_binding(locals, members, &mut |collector| {
+                collector.collect_reads(body);
                 false
             });
         }
@@ -528,24 +546,24 @@ impl Deciding<'_> {
 
     /// Binds the locals to each combination of `members` until `visit` returns `true`. Returns
     /// whether it did; then the locals stay bound.
-    fn any(
+    fn try_each_binding(
         &mut self,
         mut locals: Range<usize>,
-        all: &[Value],
+        members: &[Value],
         visit: &mut dyn FnMut(&mut Self) -> bool,
     ) -> bool {
-        let Some(at) = locals.next() else {
+        let Some(local) = locals.next() else {
             return visit(self);
         };
 
-        for member in all {
-            self.frame.bind(at, member.clone());
-            if self.any(locals.clone(), all, visit) {
+        for member in members {
+            self.frame.bind(local, member.clone());
+            if self.try_each_binding(locals.clone(), members, visit) {
                 return true;
             }
         }
 
-        self.frame.forget(at);
+        self.frame.forget(local);
         false
     }
 }

@@ -44,7 +44,7 @@ impl Default for SearchBudget {
 }
 
 /// Warns about keys that have no effect with the other keys of a scene, or with its protocol.
-pub(super) fn warn_of_ignored(raw: &RawScene, program: &Program, reader: &Reader) {
+pub(super) fn warn_about_ignored_keys(raw: &RawScene, program: &Program, reader: &Reader) {
     if let Some(click) = raw.demo.first().filter(|_| !raw.story.is_empty()) {
         let message = "this scene has a `story`, so `demo` is ignored";
         reader.warning(&click.place, message, "remove one of them");
@@ -59,7 +59,7 @@ pub(super) fn warn_of_ignored(raw: &RawScene, program: &Program, reader: &Reader
 }
 
 /// Returns the search budget, with defaults for what the scene does not set.
-pub(super) fn budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
+pub(super) fn resolve_budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
     let mut budget = SearchBudget::default();
 
     for (name, number) in &raw.budget {
@@ -82,17 +82,17 @@ pub(super) fn budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
 }
 
 /// Returns the value of each limit of the protocol, with the scene's overrides.
-pub(super) fn limits(raw: &RawScene, program: &Program, reader: &Reader) -> Vec<i32> {
+pub(super) fn resolve_limits(raw: &RawScene, program: &Program, reader: &Reader) -> Vec<i32> {
     let mut limits: Vec<i32> = program.limits.iter().map(|(_, number)| *number).collect();
 
     for (name, number) in &raw.limits {
-        let at = program
+        let index = program
             .limits
             .iter()
             .position(|(limit, _)| *limit == name.value);
 
-        match (at, i32::try_from(*number)) {
-            (Some(at), Ok(number)) => limits[at] = number,
+        match (index, i32::try_from(*number)) {
+            (Some(index), Ok(number)) => limits[index] = number,
             (Some(_), Err(_)) => {
                 let message = format!("{number} is too large for a limit");
                 let help = format!("write at most {}", i32::MAX);
@@ -123,12 +123,12 @@ pub struct Find {
 }
 
 /// Returns the drive, and checks that the keys that need `network` have it.
-pub(super) fn drive(raw: &RawScene, program: &Program, reader: &Reader) -> Drive {
+pub(super) fn resolve_drive(raw: &RawScene, program: &Program, reader: &Reader) -> Drive {
     let drive = raw.drive.as_ref();
     let is_network = drive.is_some_and(|drive| drive.value == "network");
 
-    let of_network = raw.waits.first().or(raw.dare.as_ref());
-    if let Some(other) = of_network.filter(|_| !is_network) {
+    let network_key = raw.waits.first().or(raw.dare.as_ref());
+    if let Some(other) = network_key.filter(|_| !is_network) {
         let message = "in this scene, readers do not decide which message arrives next";
         let help = "write `drive = \"network\"`";
         reader.mistake(&other.place, message, help);
@@ -141,7 +141,7 @@ pub(super) fn drive(raw: &RawScene, program: &Program, reader: &Reader) -> Drive
     match drive.value.as_str() {
         "step" => Drive::Step,
         "auto" => Drive::Auto,
-        "network" => network(raw, &drive.place, program, reader),
+        "network" => resolve_network_drive(raw, &drive.place, program, reader),
         other => {
             let message = format!("`{other}` is not a valid `drive`");
             let help = "write `step` if each click is one action, `auto` if actors act on their \
@@ -157,8 +157,13 @@ pub(super) fn drive(raw: &RawScene, program: &Program, reader: &Reader) -> Drive
 }
 
 /// Returns the drive in which readers deliver the messages named by `waits`, or all.
-fn network(raw: &RawScene, drive_span: &Place, program: &Program, reader: &Reader) -> Drive {
-    let has_queue = program.roles.iter().any(has_to_queue);
+fn resolve_network_drive(
+    raw: &RawScene,
+    drive_span: &Place,
+    program: &Program,
+    reader: &Reader,
+) -> Drive {
+    let has_queue = program.roles.iter().any(may_hold_queued_message);
     let problem = if program.keeps_order() {
         Some("its channels keep order")
     } else if has_queue {
@@ -181,7 +186,7 @@ fn network(raw: &RawScene, drive_span: &Place, program: &Program, reader: &Reade
     for name in &raw.waits {
         let mut known = program.messages.iter();
         match known.position(|known| *known == name.value) {
-            Some(nth) => waits |= 1 << nth,
+            Some(index) => waits |= 1 << index,
             None => {
                 let message = format!("the protocol has no message `{}`", name.value);
                 let all = program.messages.iter().map(String::as_str);
@@ -194,7 +199,7 @@ fn network(raw: &RawScene, drive_span: &Place, program: &Program, reader: &Reade
 }
 
 /// Whether a queued message may have to wait because every rule for it has a guard.
-fn has_to_queue(role: &Role) -> bool {
+fn may_hold_queued_message(role: &Role) -> bool {
     role.rules.iter().any(|rule| {
         let mut same = role
             .rules
@@ -205,7 +210,7 @@ fn has_to_queue(role: &Role) -> bool {
 }
 
 /// Returns the faults that readers may cause.
-pub(super) fn faults(raw: &RawScene, program: &Program, reader: &Reader) -> FaultSet {
+pub(super) fn resolve_faults(raw: &RawScene, program: &Program, reader: &Reader) -> FaultSet {
     let mut faults = FaultSet::default();
 
     for fault in &raw.faults {
@@ -223,8 +228,8 @@ pub(super) fn faults(raw: &RawScene, program: &Program, reader: &Reader) -> Faul
             continue;
         };
 
-        if let Some(mistake) = clicks::impossible(row.fault, program, &fault.place) {
-            reader.report(mistake);
+        if let Some(error) = clicks::impossible(row.fault, program, &fault.place) {
+            reader.report(error);
             continue;
         }
 
@@ -238,7 +243,7 @@ pub(super) fn faults(raw: &RawScene, program: &Program, reader: &Reader) -> Faul
 }
 
 /// Returns the timing for each seed. A scene without seeds has the seed 1.
-pub(super) fn timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
+pub(super) fn resolve_timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
     if let Some(extra) = raw.seeds.get(SEEDS_MAX) {
         let message = format!("more than {SEEDS_MAX} seeds");
         reader.mistake(&extra.place, message, "keep only the interesting ones");
@@ -253,7 +258,7 @@ pub(super) fn timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
 }
 
 /// Returns the run that `find` or `dare` asks for, and checks the keys that conflict with them.
-pub(super) fn find(
+pub(super) fn resolve_run_query(
     raw: &RawScene,
     protocol: &str,
     program: &Program,
@@ -279,24 +284,24 @@ pub(super) fn find(
     let name = name.filter(|name| !name.value.is_empty())?;
 
     // A `find` may continue a story, but a dare may not.
-    let told = raw
+    let story_span = raw
         .story
         .first()
         .map(|beat| &beat.say.place)
         .filter(|_| is_dare);
 
-    if let Some(click) = raw.demo.first().map(|click| &click.place).or(told) {
+    if let Some(click) = raw.demo.first().map(|click| &click.place).or(story_span) {
         let key = if is_dare { "dare" } else { "find" };
         let message = format!("a scene cannot have both `{key}` and a run of its own");
-        let mistake =
+        let error =
             Diagnostic::mistake(click.clone(), message).also(name.place.clone(), "asked for here");
-        reader.report(mistake.help("remove one of them"));
+        reader.report(error.help("remove one of them"));
     }
 
-    let claims = program.numbered_claims().filter(|(_, it)| {
+    let claims = program.numbered_claims().filter(|(_, candidate)| {
         // Readers cannot see for themselves that something is no longer possible.
-        let can_be_seen = !is_dare || it.kind != ClaimKind::Possible;
-        can_be_seen && it.kind.decided_by() != DecidedBy::Nothing
+        let can_be_seen = !is_dare || candidate.kind != ClaimKind::Possible;
+        can_be_seen && candidate.kind.decided_by() != DecidedBy::Nothing
     });
 
     let Some((claim, _)) = claims.clone().find(|(_, claim)| claim.name == name.value) else {
