@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use synod::diagnostic::Source;
 use synod::protocol::LANGUAGE;
-use synod::protocol::analysis::names::FUNCTIONS;
+use synod::protocol::builtin::function_names;
 use synod::protocol::tree::STATEMENTS;
 use synod::protocol::words::{AT_MARGIN, KEYWORDS, PLAIN, colours};
 
@@ -30,6 +30,7 @@ fn the_grammar_for_editors_is_made_from_the_words_of_the_language() {
         words.dedup();
         format!("\\b(?:{})\\b", words.join("|"))
     };
+    let functions: Vec<&str> = function_names().collect();
     let colour = |name: &str, pattern: &str| json!({ "name": name, "match": pattern });
     let texts = [
         colour("comment.line.number-sign.protocol", "#.*$"),
@@ -42,7 +43,7 @@ fn the_grammar_for_editors_is_made_from_the_words_of_the_language() {
             &one_of(&[&STATEMENTS, &KEYWORDS]),
         ),
         // These are highlighted like plain names, as on slides.
-        colour("meta.word.protocol", &one_of(&[&PLAIN, &FUNCTIONS])),
+        colour("meta.word.protocol", &one_of(&[&PLAIN, &functions])),
     ];
     let at_margin = colour("keyword.other.protocol", &one_of(&[&AT_MARGIN]));
     let [texts, words] = [&texts[..], &words].map(|patterns| json!({ "patterns": patterns }));
@@ -64,7 +65,8 @@ fn the_grammar_for_editors_is_made_from_the_words_of_the_language() {
 
 #[test]
 fn every_word_of_the_language_is_known() {
-    let known = [&STATEMENTS[..], &KEYWORDS, &AT_MARGIN, &PLAIN, &FUNCTIONS].concat();
+    let functions: Vec<&str> = function_names().collect();
+    let known = [&STATEMENTS[..], &KEYWORDS, &AT_MARGIN, &PLAIN, &functions].concat();
     let (_, grammar) = LANGUAGE
         .split_once("### Grammar")
         .expect("the reference has a grammar");

@@ -6,6 +6,7 @@
 
 mod beginnings;
 mod binary;
+mod builtins;
 mod called;
 mod checkout;
 mod choices;

@@ -3,7 +3,7 @@
 use crate::diagnostic::Place;
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::cluster::Cluster;
-use crate::protocol::program::{Claim, Expr, Function, Program};
+use crate::protocol::program::{Claim, Program};
 use crate::protocol::value::ActorId;
 use crate::protocol::visit;
 use crate::scene::Scene;
@@ -213,7 +213,7 @@ impl Play {
 
             let mut uses_alive = false;
             visit::expressions(&claim.condition.body, &mut |expr| {
-                uses_alive |= matches!(expr, Expr::Function(Function::Alive, _));
+                uses_alive |= expr.reads_crashes();
             });
             let is_shown = self.faults.has(Fault::Kill) || !uses_alive;
             is_shown.then_some((claim, yes.as_str(), no.as_str()))

@@ -81,12 +81,20 @@ impl Compiled {
                 _ => Compiled::RegisterOf(of(actor)?, role.0, register.0),
             },
 
-            Expr::Function(Function::First | Function::Last | Function::Rest, _) => return None,
-            Expr::Function(function, inner) => Compiled::Of(*function, of(inner)?),
+            Expr::Function(
+                function @ (Function::Count
+                | Function::Majority
+                | Function::Number
+                | Function::Next
+                | Function::Previous
+                | Function::Alive),
+                inner,
+            ) => Compiled::Of(*function, of(inner)?),
             Expr::Not(inner) => Compiled::Not(of(inner)?),
             Expr::Negative(inner) => Compiled::Negative(of(inner)?),
             Expr::BinaryFunction(BinaryFunction::Max, a, b) => Compiled::Max(of(a)?, of(b)?),
-            Expr::BinaryFunction(..) | Expr::Conditional(..) => return None,
+            // These are left to the general evaluator, which is slower but complete.
+            Expr::Function(..) | Expr::BinaryFunction(..) | Expr::Conditional(..) => return None,
 
             Expr::Binary(operator, a, b) => match (*of(a)?, *of(b)?) {
                 (Compiled::Operand(a), Compiled::Operand(b))
@@ -197,7 +205,7 @@ impl View<'_> {
             Function::Next => Word::from(self.cluster.next(actor()?).0),
             Function::Previous => Word::from(self.cluster.previous(actor()?).0),
             Function::Alive => Word::from(self.alive >> of & 1 == 1),
-            Function::First | Function::Last | Function::Rest => return None,
+            _ => return None,
         })
     }
 

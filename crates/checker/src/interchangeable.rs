@@ -284,7 +284,7 @@ fn numbered(program: &Program) -> Option<u64> {
     let mut is_ordered = false;
     for (nth, role) in program.roles.iter().enumerate() {
         let mut look = |expr: &Expr| match expr {
-            Expr::Function(Function::Number | Function::Next | Function::Previous, inner) => {
+            Expr::Function(_, inner) if expr.reads_actor_numbers() => {
                 match **inner {
                     Expr::Me => roles |= 1 << nth,
                     // A neighbour has the role of the inner actor, whose expression is visited too.
@@ -293,6 +293,7 @@ fn numbered(program: &Program) -> Option<u64> {
                 }
             }
 
+            Expr::BinaryFunction(..) if expr.reads_actor_numbers() => is_clear = false,
             Expr::Actor(role, _) => roles |= 1 << role.0,
             Expr::Each(Each::First | Each::Last, _, _, all, _) => {
                 is_clear &= ranked(all, &mut roles);
@@ -379,17 +380,16 @@ fn in_claim(expr: &Expr, locals: &mut Vec<Option<RoleId>>, roles: &mut u64) -> b
             return in_claim(body, locals, roles);
         }
 
-        Expr::Function(Function::Number | Function::Next | Function::Previous, inner) => {
-            match **inner {
-                Expr::Local(local) => match locals.get(usize::from(local)).copied().flatten() {
-                    Some(role) => *roles |= 1 << role.0,
-                    None => return false,
-                },
-                Expr::Actor(..) | Expr::Function(Function::Next | Function::Previous, _) => {}
-                _ => return false,
-            }
-        }
+        Expr::Function(_, inner) if expr.reads_actor_numbers() => match **inner {
+            Expr::Local(local) => match locals.get(usize::from(local)).copied().flatten() {
+                Some(role) => *roles |= 1 << role.0,
+                None => return false,
+            },
+            Expr::Actor(..) | Expr::Function(Function::Next | Function::Previous, _) => {}
+            _ => return false,
+        },
 
+        Expr::BinaryFunction(..) if expr.reads_actor_numbers() => return false,
         Expr::Actor(role, _) => *roles |= 1 << role.0,
         _ => {}
     }

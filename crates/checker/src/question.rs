@@ -1,7 +1,7 @@
 //! The input of a search: the protocol and cast, the faults, the bounds and the method.
 
 use protocol::claim::ClaimKind;
-use protocol::program::{Claim, Expr, Function, Program};
+use protocol::program::{Claim, Program};
 use protocol::visit;
 use serde::Serialize;
 use simulation::claims;
@@ -130,7 +130,7 @@ pub fn sees_crashes(program: &Program) -> bool {
 
     for condition in program.searched_claims().flat_map(Claim::conditions) {
         visit::expressions(&condition.body, &mut |expr| {
-            asks |= matches!(expr, Expr::Function(Function::Alive, _));
+            asks |= expr.reads_crashes();
         });
     }
     asks

@@ -3,7 +3,7 @@
 
 use crate::local::LocalState;
 use protocol::claim::DecidedBy;
-use protocol::program::{Claim, ClaimId, Expr, Function, Program, RegisterId, RoleId};
+use protocol::program::{Claim, ClaimId, Expr, Program, RegisterId, RoleId};
 use protocol::visit;
 use std::collections::BTreeMap;
 
@@ -101,7 +101,7 @@ fn read(expr: &Expr, reads: &mut Reads) {
                 registers.insert(at, *register);
             }
         }
-        Expr::Function(Function::Alive, _) => reads.alive = true,
+        _ if expr.reads_crashes() => reads.alive = true,
         Expr::UnderWay(_) => reads.messages = true,
         _ => {}
     });

@@ -293,7 +293,20 @@ impl<'a> Frame<'a> {
                 Value::List(rest.to_vec())
             }
 
-            _ => return Err("`none` has no such value".to_string()),
+            // After type checking, only `none` is left. The functions are spelled out so that a new
+            // one is a compile error here.
+            (
+                Function::Count
+                | Function::Majority
+                | Function::Number
+                | Function::Next
+                | Function::Previous
+                | Function::Alive
+                | Function::First
+                | Function::Last
+                | Function::Rest,
+                _,
+            ) => return Err("`none` has no such value".to_string()),
         })
     }
 
@@ -482,7 +495,8 @@ fn of_two(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, Strin
             Value::List((*least..=*most).map(Value::Number).collect())
         }
 
-        // Only `none` is left.
+        // After type checking, only `none` is left. The functions are spelled out so that a new one
+        // is a compile error here.
         (F::Max | F::Min | F::Range, ..) | (F::Item | F::Cut | F::From, Value::List(_), _) => {
             return Err("`none` is not a number".to_string());
         }
@@ -490,7 +504,11 @@ fn of_two(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, Strin
             return Err("`none` is not an actor".to_string());
         }
         (F::Agree, ..) => return Err("`agree` compares lists".to_string()),
-        _ => return Err("`none` has no such value".to_string()),
+        (F::Except | F::With | F::Minus | F::Union, ..)
+        | (F::Item | F::IsIn | F::Append | F::Join | F::Cut | F::From, ..) => {
+            return Err("`none` has no such value".to_string());
+        }
+        (F::Ways, ..) => unreachable!("it needs the cluster, so `Frame` evaluates it"),
     })
 }
 

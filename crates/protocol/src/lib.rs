@@ -7,6 +7,7 @@
 
 pub mod ablation;
 pub mod analysis;
+pub mod builtin;
 pub mod claim;
 pub mod cluster;
 pub mod evaluate;

@@ -14,6 +14,9 @@ use serde::{Deserialize, Serialize, Serializer};
 use std::ops::{IndexMut, Range};
 use std::sync::Arc;
 
+// They are parts of `Expr`, but are defined next to the table that describes them.
+pub use crate::builtin::{BinaryFunction, Function};
+
 /// A whole protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Program {
@@ -399,71 +402,11 @@ pub enum Expr {
     Each(Each, u8, Vec<String>, Box<Expr>, Box<Expr>),
 }
 
-/// Functions of one value.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum Function {
-    /// The number of members of a set, or of values in a list.
-    Count,
-    /// The smallest number that is more than half of the members of a set.
-    Majority,
-    /// An actor's number within its role, from 1.
-    Number,
-    /// The actor after this one in the ring of its role.
-    Next,
-    /// The actor before this one in the ring of its role.
-    Previous,
-    /// The first value of a list.
-    First,
-    /// The last value of a list; `none` if it is empty.
-    Last,
-    /// A list without its first value.
-    Rest,
-    /// Whether an actor is up; only in claims.
-    Alive,
-}
-
 impl Function {
     /// This function of a value.
     pub fn of(self, value: Expr) -> Expr {
         Expr::Function(self, Box::new(value))
     }
-}
-
-/// Functions of two values.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum BinaryFunction {
-    /// The larger of two numbers.
-    Max,
-    /// The smaller of two numbers.
-    Min,
-    /// Whether one list begins with the other.
-    Agree,
-    /// The value of a list at a position, from 1, or of a table for an actor; `none` if there is no
-    /// such value.
-    Item,
-    /// Whether a value is in a list.
-    IsIn,
-    /// A set without an actor.
-    Except,
-    /// A set without the members of another.
-    Minus,
-    /// A set with an additional actor.
-    With,
-    /// The union of two sets.
-    Union,
-    /// A list with a value added at its end.
-    Append,
-    /// Two lists, one after the other.
-    Join,
-    /// The first values of a list, up to a given number.
-    Cut,
-    /// The values of a list from a position on.
-    From,
-    /// The numbers from one to another, as a list.
-    Range,
-    /// All ways to tell each member of a set one of several values: a list of tables, in which
-    /// others have `none`.
-    Ways,
 }
 
 impl BinaryFunction {

@@ -1,9 +1,10 @@
 //! Walks through the parts of a program: the rules for a message, every statement of a block, every
 //! expression inside another.
 
+use crate::builtin::{Fails, HiddenInput};
 use crate::program::{
-    BinaryFunction, Claim, Expr, Function, Instruction, MessageId, Program, RegisterId, Role,
-    RoleId, Rule, Statement, Trigger,
+    BinaryFunction, Claim, Expr, Instruction, MessageId, Program, RegisterId, Role, RoleId, Rule,
+    Statement, Trigger,
 };
 use crate::tree::{Each, Operator};
 
@@ -103,6 +104,25 @@ impl Expr {
         matches!(self, Expr::BinaryFunction(BinaryFunction::Range, ..))
     }
 
+    /// Returns the input that the function that it calls has besides its arguments.
+    fn hidden_input(&self) -> HiddenInput {
+        match self {
+            Expr::Function(function, _) => function.properties().reads,
+            Expr::BinaryFunction(function, ..) => function.properties().reads,
+            _ => HiddenInput::Nothing,
+        }
+    }
+
+    /// Returns whether it calls a function that asks which actors are up, as `alive` does.
+    pub fn reads_crashes(&self) -> bool {
+        self.hidden_input() == HiddenInput::Crashes
+    }
+
+    /// Returns whether it calls a function that depends on the numbers of actors, as `next` does.
+    pub fn reads_actor_numbers(&self) -> bool {
+        self.hidden_input() == HiddenInput::ActorNumbers
+    }
+
     /// The role of all members of this set, if the text shows it.
     pub fn role_of_members(&self) -> Option<RoleId> {
         match self {
@@ -125,20 +145,12 @@ impl Expr {
             | Expr::Everyone(_)
             | Expr::UnderWay(_)
             | Expr::Limit(_) => true,
-            Expr::Function(Function::Count | Function::Majority | Function::Last, inner)
-            | Expr::Not(inner) => inner.always_has_a_value(),
-            Expr::Function(Function::Number | Function::Next | Function::Previous, inner) => {
-                matches!(**inner, Expr::Me)
+            Expr::Function(function, a) => always_succeeds(function.properties().fails, &[a]),
+            Expr::BinaryFunction(function, a, b) => {
+                always_succeeds(function.properties().fails, &[a, b])
             }
-            Expr::BinaryFunction(
-                BinaryFunction::Agree
-                | BinaryFunction::IsIn
-                | BinaryFunction::Minus
-                | BinaryFunction::Union,
-                a,
-                b,
-            )
-            | Expr::Binary(
+            Expr::Not(inner) => inner.always_has_a_value(),
+            Expr::Binary(
                 Operator::Equal | Operator::Unequal | Operator::And | Operator::Or,
                 a,
                 b,
@@ -146,10 +158,8 @@ impl Expr {
             Expr::Record(_, values) => values.iter().all(Expr::always_has_a_value),
             Expr::Field(inner, ..) | Expr::Carried(inner, ..) => inner.always_has_a_value(),
 
-            // An empty list has no first entry, numbers may be too large, and so on.
-            Expr::Function(Function::First | Function::Rest | Function::Alive, _)
-            | Expr::BinaryFunction(..)
-            | Expr::Conditional(..)
+            // Numbers may be too large, an actor may be `none`, and so on.
+            Expr::Conditional(..)
             | Expr::Put(..)
             | Expr::Table(..)
             | Expr::Actor(..)
@@ -159,6 +169,15 @@ impl Expr {
             | Expr::Each(..) => false,
         }
     }
+}
+
+/// Returns whether a call with these arguments can never cause a runtime error.
+fn always_succeeds(fails: Fails, arguments: &[&Expr]) -> bool {
+    arguments.iter().all(|argument| match fails {
+        Fails::Never => argument.always_has_a_value(),
+        Fails::WithoutActor => matches!(argument, Expr::Me),
+        Fails::Sometimes => false,
+    })
 }
 
 impl Program {

@@ -1,7 +1,8 @@
 //! Finds out which values are sets and which are lists: TLA+ counts them, and sends to them, in
 //! different ways.
 
-use protocol::program::{BinaryFunction, Expr, Function, Program, Register, Role, Rule, Trigger};
+use protocol::builtin::ResultKind;
+use protocol::program::{BinaryFunction, Expr, Program, Register, Role, Rule, Trigger};
 use protocol::tree::Each;
 use protocol::value::Value;
 use protocol::visit;
@@ -117,23 +118,21 @@ impl Kinds {
 
 /// The kind of an expression in a rule.
 pub fn kind(expr: &Expr, kinds: &KindsInScope) -> ValueKind {
-    use BinaryFunction as F;
     let known = |all: &[ValueKind], at: u8| {
         let known = all.get(usize::from(at)).copied();
         known.unwrap_or(ValueKind::Single)
     };
 
     match expr {
-        Expr::Everyone(_)
-        | Expr::Value(Value::Set(_))
-        | Expr::Each(Each::Filter, ..)
-        | Expr::BinaryFunction(F::Except | F::Minus | F::With | F::Union, ..) => ValueKind::Set,
-
-        Expr::Value(Value::List(_))
-        | Expr::Function(Function::Rest, _)
-        | Expr::BinaryFunction(F::Append | F::Join | F::Cut | F::From | F::Range, ..) => {
-            ValueKind::List
+        Expr::Everyone(_) | Expr::Value(Value::Set(_)) | Expr::Each(Each::Filter, ..) => {
+            ValueKind::Set
         }
+        Expr::Value(Value::List(_)) => ValueKind::List,
+
+        // In TLA+, this is a set of functions, not a list.
+        Expr::BinaryFunction(BinaryFunction::Ways, ..) => ValueKind::Single,
+        Expr::Function(function, a) => call_kind(function.properties().result, a, kinds),
+        Expr::BinaryFunction(function, a, _) => call_kind(function.properties().result, a, kinds),
 
         Expr::Conditional(_, a, b) => match kind(a, kinds) {
             ValueKind::Single => kind(b, kinds),
@@ -146,10 +145,6 @@ pub fn kind(expr: &Expr, kinds: &KindsInScope) -> ValueKind {
         }),
 
         Expr::Put(whole, ..) => kind(whole, kinds),
-        Expr::BinaryFunction(F::Item, whole, _) => match kind(whole, kinds) {
-            ValueKind::Table(place) => *place,
-            _ => ValueKind::Single,
-        },
 
         Expr::Register(at) => known(&kinds.registers, at.0),
         Expr::Local(at) => known(&kinds.locals, *at),
@@ -162,5 +157,19 @@ pub fn kind(expr: &Expr, kinds: &KindsInScope) -> ValueKind {
             .get(usize::from(role.0))
             .map_or(ValueKind::Single, |all| known(all, register.0)),
         _ => ValueKind::Single,
+    }
+}
+
+/// Returns the kind of a call of a built-in function.
+fn call_kind(result: ResultKind, first_argument: &Expr, kinds: &KindsInScope) -> ValueKind {
+    match result {
+        ResultKind::Single => ValueKind::Single,
+        ResultKind::Set => ValueKind::Set,
+        ResultKind::List => ValueKind::List,
+        ResultKind::Entry => match kind(first_argument, kinds) {
+            ValueKind::Table(entry) => *entry,
+            // A list cannot contain sets or lists.
+            _ => ValueKind::Single,
+        },
     }
 }

@@ -32,6 +32,7 @@
 mod action;
 mod claims;
 mod config;
+mod definitions;
 mod effect;
 mod formula;
 mod kinds;

@@ -2,7 +2,7 @@
 
 use crate::action::{Action, Called};
 use crate::names::RoleNames;
-use crate::term::{Need, TermScope, Terms, commas};
+use crate::term::{TermScope, Terms, commas};
 use protocol::claim::ClaimKind;
 use protocol::program::{RegisterId, Role, Rule, Trigger};
 
@@ -41,84 +41,6 @@ pub fn module(name: &str, protocol: &str, terms: &mut Terms<'_>) -> String {
 
     format!("{}{}\n", parts.join("\n"), "=".repeat(WIDTH))
 }
-
-/// Definitions that only some modules need. `NONE` is replaced by the model value for `none`, and
-/// `EVERYBODY` by the set of all actors.
-const DEFINITIONS: [(Need, &str); 17] = [
-    (Need::Number, "Number(a) == a[2]\n"),
-    (
-        Need::Numbered,
-        "Numbered(n, all) == CHOOSE a \\in all : Number(a) = n\n",
-    ),
-    (
-        Need::After,
-        "\n\\* The neighbours of an actor in the ring of its role.\n\
-         After(a) ==\n    IF <<a[1], a[2] + 1>> \\in EVERYBODY THEN <<a[1], a[2] + 1>> \
-         ELSE <<a[1], 1>>\n",
-    ),
-    (
-        Need::Before,
-        "Before(a) == CHOOSE b \\in EVERYBODY : After(b) = a\n",
-    ),
-    (
-        Need::Somebody,
-        "\\* `none` is nobody: then there is nothing to choose.\n\
-         Somebody(a) == CHOOSE b \\in EVERYBODY : b = a\n",
-    ),
-    (
-        Need::Majority,
-        "\n\\* More than half of all.\nMajority(all) == Cardinality(all) \\div 2 + 1\n",
-    ),
-    (Need::Max, "\nMax(a, b) == IF a > b THEN a ELSE b\n"),
-    (Need::Min, "\nMin(a, b) == IF a < b THEN a ELSE b\n"),
-    (
-        Need::Item,
-        "\n\\* Where a list has nothing there is `NONE`.\n\
-         Item(list, n) == IF n \\in DOMAIN list THEN list[n] ELSE NONE\n",
-    ),
-    (
-        Need::Div,
-        "\n\\* Rounded down, whatever the signs.\n\
-         Div(a, b) == IF b > 0 THEN a \\div b ELSE (-a) \\div (-b)\n",
-    ),
-    (Need::Mod, "Mod(a, b) == a - b * Div(a, b)\n"),
-    (
-        Need::Agree,
-        "\n\\* One list begins with the other.\n\
-         Agree(a, b) == \\A n \\in 1 .. Len(a) : n > Len(b) \\/ a[n] = b[n]\n",
-    ),
-    (
-        Need::Put,
-        "\n\\* A list with another value at a place.\n\
-         Put(list, at, value) ==\n    [n \\in 1 .. Max(at, Len(list)) |-> \
-         IF n = at THEN value ELSE Item(list, n)]\n",
-    ),
-    (
-        Need::Field,
-        "\n\\* Where there is no record, its fields are `NONE`.\n\
-         Field(record, name) == IF record = NONE THEN NONE ELSE record[name]\n",
-    ),
-    (
-        Need::Total,
-        "\n\\* What the values of a function come to together.\n\
-         Total(f) ==\n    LET Of[all \\in SUBSET DOMAIN f] ==\n        \
-         IF all = {} THEN 0\n        \
-         ELSE LET one == CHOOSE a \\in all : TRUE IN f[one] + Of[all \\ {one}]\n    \
-         IN Of[DOMAIN f]\n",
-    ),
-    (
-        Need::Place,
-        "\n\\* Actors have an order: that of their roles, and then that of their numbers.\n\
-         Place(a) == a[2] + 100 * (CHOOSE n \\in DOMAIN ROLES : ROLES[n] = a[1])\n",
-    ),
-    (
-        Need::Least,
-        "\n\\* Where a function has its smallest value; of several places, the first one.\n\
-         Least(f, At(_)) ==\n    IF DOMAIN f = {} THEN NONE\n    \
-         ELSE CHOOSE a \\in DOMAIN f : \\A b \\in DOMAIN f :\n        \
-         f[a] < f[b] \\/ (f[a] = f[b] /\\ At(a) =< At(b))\n",
-    ),
-];
 
 impl Terms<'_> {
     /// The comment at the beginning of the protocol, and the command that runs TLC.
@@ -226,14 +148,13 @@ impl Terms<'_> {
         let roles = self.program.roles.iter();
         let roles = commas(roles.map(|role| format!("\"{}\"", role.name)));
 
-        for (need, definition) in DEFINITIONS {
-            if self.needs.contains(&need) {
-                let definition = definition
-                    .replace("NONE", &self.names.none)
-                    .replace("ROLES", &format!("<<{roles}>>"))
-                    .replace("EVERYBODY", &self.names.everybody());
-                text.push_str(&definition);
-            }
+        for definition in &self.needs {
+            let source = definition
+                .source()
+                .replace("NONE", &self.names.none)
+                .replace("ROLES", &format!("<<{roles}>>"))
+                .replace("EVERYBODY", &self.names.everybody());
+            text.push_str(&source);
         }
 
         text

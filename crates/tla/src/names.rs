@@ -3,13 +3,14 @@
 //! In a module, a bound name must differ from every defined one, and that includes the definitions
 //! of the modules that it extends. A name that would clash gets a `_` at the end.
 
+use crate::definitions::Definition;
 use protocol::claim::ClaimKind;
 use protocol::program::{Claim, Program, Role, RoleId, Trigger};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The definitions of the modules that ours extends, as far as one of our names could clash with
 /// them, and those that ours has for every protocol.
-const DEFINED: [&str; 63] = [
+const DEFINED: [&str; 49] = [
     "Click",
     "Step",
     "HasRoom",
@@ -50,20 +51,6 @@ const DEFINED: [&str; 63] = [
     "MessagesArrive",
     "LossesAreFair",
     "FairSpec",
-    "Number",
-    "Numbered",
-    "After",
-    "Before",
-    "Somebody",
-    "Majority",
-    "Max",
-    "Min",
-    "Item",
-    "Div",
-    "Agree",
-    "Put",
-    "Field",
-    "Total",
     "Of",
     "list",
     "at",
@@ -153,8 +140,8 @@ impl ModuleNames {
 
     /// Names for everything that the module of a program defines.
     pub fn of(program: &Program) -> ModuleNames {
-        let defined = DEFINED.iter().chain(&BOUND).map(|name| (*name).to_string());
-        let mut taken = Taken(defined.collect());
+        let defined = DEFINED.iter().chain(Definition::NAMES).chain(&BOUND);
+        let mut taken = Taken(defined.map(|name| (*name).to_string()).collect());
 
         // Of two names that clash, the first one stays as it is. So what authors have named comes
         // first.

@@ -1,5 +1,6 @@
 //! Turns an expression of a protocol into a TLA+ expression, on one line.
 
+use crate::definitions::Definition;
 use crate::kinds::{Kinds, KindsInScope, ValueKind, kind};
 use crate::names::ModuleNames;
 use checker::question;
@@ -71,29 +72,6 @@ impl Term {
     pub fn is_short(&self) -> bool {
         !self.text.contains([' ', '('])
     }
-}
-
-/// Definitions that only some modules need.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[allow(missing_docs, reason = "the names are those of the definitions")]
-pub enum Need {
-    Number,
-    Numbered,
-    After,
-    Before,
-    Somebody,
-    Majority,
-    Max,
-    Min,
-    Item,
-    Div,
-    Mod,
-    Agree,
-    Put,
-    Field,
-    Total,
-    Place,
-    Least,
 }
 
 /// A value that came with a message, or a quantified actor.
@@ -176,7 +154,7 @@ pub struct Terms<'a> {
     /// Whether a claim or a rule sees crashes: then a crash and a restart are two steps.
     pub is_up: bool,
     /// The definitions that have been used.
-    pub needs: BTreeSet<Need>,
+    pub needs: BTreeSet<Definition>,
 }
 
 impl<'a> Terms<'a> {
@@ -191,7 +169,7 @@ impl<'a> Terms<'a> {
         };
 
         if terms.has_room() {
-            terms.needs.insert(Need::Total);
+            terms.needs.insert(Definition::Total);
         }
 
         terms
@@ -226,7 +204,8 @@ impl<'a> Terms<'a> {
             Expr::BinaryFunction(function, a, b) => self.of_two(*function, a, b, scope),
 
             Expr::Actor(role, number) => {
-                self.needs.extend([Need::Number, Need::Numbered]);
+                self.needs
+                    .extend([Definition::Number, Definition::Numbered]);
                 let number = self.term(number, scope).text;
                 let all = &self.names.role(*role).all;
                 Term::whole(format!("Numbered({number}, {all})"))
@@ -295,7 +274,7 @@ impl<'a> Terms<'a> {
             }
 
             Expr::Field(record, which, field) => {
-                self.needs.insert(Need::Field);
+                self.needs.insert(Definition::Field);
                 let record = self.term(record, scope).text;
                 let field = &self.program.records[usize::from(*which)].fields[usize::from(*field)];
                 Term::whole(format!("Field({record}, \"{field}\")"))
@@ -324,7 +303,7 @@ impl<'a> Terms<'a> {
         if is_actor {
             return term.text;
         }
-        self.needs.insert(Need::Somebody);
+        self.needs.insert(Definition::Somebody);
         format!("Somebody({})", term.text)
     }
 
@@ -375,7 +354,8 @@ impl<'a> Terms<'a> {
         let value = self.term(value, scope).text;
 
         if is_list {
-            self.needs.extend([Need::Put, Need::Max, Need::Item]);
+            self.needs
+                .extend([Definition::Put, Definition::Max, Definition::Item]);
             return Term::whole(format!("Put({}, {at}, {value})", whole.text));
         }
 
@@ -402,13 +382,13 @@ impl<'a> Terms<'a> {
         }
     }
 
-    fn call(&mut self, need: Need, arguments: &[&Expr], scope: &mut TermScope) -> Term {
+    fn call(&mut self, need: Definition, arguments: &[&Expr], scope: &mut TermScope) -> Term {
         self.needs.insert(need);
         let mut all = Vec::new();
         for argument in arguments {
             all.push(self.term(argument, scope).text);
         }
-        Term::whole(format!("{need:?}({})", commas(all)))
+        Term::whole(format!("{}({})", need.name(), commas(all)))
     }
 
     fn of(&mut self, function: Function, inner: &Expr, scope: &mut TermScope) -> Term {
@@ -433,17 +413,17 @@ impl<'a> Terms<'a> {
             }
 
             Function::Last => {
-                self.needs.insert(Need::Item);
+                self.needs.insert(Definition::Item);
                 let list = self.term(inner, scope).text;
                 return Term::whole(format!("Item({list}, Len({list}))"));
             }
 
-            Function::Majority => Need::Majority,
-            Function::Number => Need::Number,
-            Function::Next => Need::After,
+            Function::Majority => Definition::Majority,
+            Function::Number => Definition::Number,
+            Function::Next => Definition::After,
             Function::Previous => {
-                self.needs.insert(Need::After);
-                Need::Before
+                self.needs.insert(Definition::After);
+                Definition::Before
             }
 
             Function::Alive => {
@@ -462,10 +442,10 @@ impl<'a> Terms<'a> {
         scope: &mut TermScope,
     ) -> Term {
         let need = match function {
-            BinaryFunction::Max => Need::Max,
-            BinaryFunction::Min => Need::Min,
-            BinaryFunction::Agree => Need::Agree,
-            BinaryFunction::Item if self.is_list(a, scope) => Need::Item,
+            BinaryFunction::Max => Definition::Max,
+            BinaryFunction::Min => Definition::Min,
+            BinaryFunction::Agree => Definition::Agree,
+            BinaryFunction::Item if self.is_list(a, scope) => Definition::Item,
 
             BinaryFunction::Item => {
                 let table = self.term(a, scope).within(Binds::Whole);
@@ -539,14 +519,14 @@ impl<'a> Terms<'a> {
             }
 
             BinaryFunction::Cut => {
-                self.needs.insert(Need::Min);
+                self.needs.insert(Definition::Min);
                 let list = self.term(a, scope).text;
                 let left = self.term(b, scope).text;
                 Term::whole(format!("SubSeq({list}, 1, Min({left}, Len({list})))"))
             }
 
             BinaryFunction::From => {
-                self.needs.insert(Need::Max);
+                self.needs.insert(Definition::Max);
                 let list = self.term(a, scope).text;
                 let at = self.term(b, scope).text;
                 Term::whole(format!("SubSeq({list}, Max({at}, 1), Len({list}))"))
@@ -604,11 +584,11 @@ impl<'a> Terms<'a> {
             O::Minus => "-",
             O::Times => "*",
             O::Divided if is_above_zero(b) => r"\div",
-            O::Divided => return self.call(Need::Div, &[a, b], scope),
+            O::Divided => return self.call(Definition::Div, &[a, b], scope),
             O::Remainder if is_above_zero(b) => "%",
             O::Remainder => {
-                self.needs.insert(Need::Div);
-                return self.call(Need::Mod, &[a, b], scope);
+                self.needs.insert(Definition::Div);
+                return self.call(Definition::Mod, &[a, b], scope);
             }
         };
 
@@ -661,13 +641,13 @@ impl<'a> Terms<'a> {
         numbers: &str,
         scope: &mut TermScope,
     ) -> Term {
-        self.needs.insert(Need::Least);
+        self.needs.insert(Definition::Least);
         let is_list = self.is_list(domain, scope);
         let at = self.names.bound("n", &scope.taken());
         let place = if is_list {
             at.clone()
         } else {
-            self.needs.insert(Need::Place);
+            self.needs.insert(Definition::Place);
             format!("Place({at})")
         };
 
@@ -676,7 +656,7 @@ impl<'a> Terms<'a> {
         if !is_list || domain.is_range() {
             return Term::whole(least);
         }
-        self.needs.insert(Need::Item);
+        self.needs.insert(Definition::Item);
         Term::whole(format!("Item({}, {least})", self.term(domain, scope).text))
     }
 
@@ -716,14 +696,14 @@ impl<'a> Terms<'a> {
         let body = body.text;
         match each {
             Each::Count | Each::Sum if !copies.is_empty() => {
-                self.needs.insert(Need::Total);
+                self.needs.insert(Definition::Total);
                 Term::whole(format!(r"Total([{names} \in {all} |-> {each_copy}])"))
             }
             Each::All => Term::new(format!(r"\A {names} \in {all} : {body}"), Binds::Openly),
             Each::Some => Term::new(format!(r"\E {names} \in {all} : {body}"), Binds::Openly),
             Each::Filter => Term::whole(format!(r"{{{names} \in {all} : {body}}}")),
             Each::Sum => {
-                self.needs.insert(Need::Total);
+                self.needs.insert(Definition::Total);
                 Term::whole(format!(r"Total([{names} \in {all} |-> {body}])"))
             }
             Each::Count if bound.len() == 1 => {

@@ -6,8 +6,8 @@
 
 use crate::diagnostic::{Diagnostics, Source};
 use crate::protocol;
-use crate::protocol::analysis::names::FUNCTIONS;
 use crate::protocol::analysis::uses::Use;
+use crate::protocol::builtin::function_names;
 use crate::protocol::parse::lines_at_margin;
 use crate::protocol::token::{Token, tokens};
 use crate::protocol::tree::STATEMENTS;
@@ -206,7 +206,7 @@ impl Names<'_> {
             _ => false,
         });
 
-        all.extend(words("function", FUNCTIONS));
+        all.extend(words("function", function_names()));
         all.extend(words("keyword", KEYWORDS.into_iter().chain(PLAIN)));
 
         let line = text[..self.at].rfind('\n').map_or(0, |newline| newline + 1);

@@ -4,7 +4,7 @@ use crate::analysis::expressions::Scope;
 use crate::analysis::names::{Checker, small};
 use crate::analysis::types::Type;
 use crate::claim::{ClaimKind, DecidedBy, Never};
-use crate::program::{Claim, Condition, Expr, Function, RegisterId, RoleId, Search, TextPart};
+use crate::program::{Claim, Condition, Expr, RegisterId, RoleId, Search, TextPart};
 use crate::tree::{
     self, ClaimNode, Each, ExprKind, ExprNode, Label, Named, Operator, Runs, Text, TextPartNode,
     Tree,
@@ -232,7 +232,7 @@ impl Checker {
             let mut depends = false;
             visit::expressions(&checked, &mut |expr| {
                 let changes = matches!(expr, Expr::RegisterOf(..) | Expr::UnderWay(_));
-                depends |= changes || matches!(expr, Expr::Function(Function::Alive, _));
+                depends |= changes || expr.reads_crashes();
             });
             if depends {
                 let message = "a step may change the values that this loops over";

@@ -1,9 +1,10 @@
 //! Turns expressions as written into checked ones, with positions instead of names.
 
 use crate::analysis::names::{
-    Called, Checker, FUNCTIONS, KnownRecord, called, copies, position, small, texts,
+    Checker, HasName, KnownRecord, copies, impl_has_name, position, small, texts,
 };
 use crate::analysis::types::{self, Holder, Type, TypeId};
+use crate::builtin::{BUILTINS, Builtin, Signature, ValueType, find_function};
 use crate::program::{BinaryFunction, Expr, Function, MessageId, RegisterId, RoleId, TextPart};
 use crate::tree::{self, Each, ExprKind, ExprNode, MessageNode, Named, Operator, Text};
 use crate::value::Value;
@@ -39,6 +40,7 @@ pub struct Scope {
     /// In the sentence of a claim: names that the claim uses, but that may not refer to an actor.
     pub unmet: Vec<String>,
 }
+
 /// A name for a value.
 #[derive(Clone, Debug)]
 pub struct Local {
@@ -83,7 +85,7 @@ pub struct KnownAction {
     pub waits: bool,
 }
 
-called!(Local, Part, KnownAction);
+impl_has_name!(Local, Part, KnownAction);
 
 /// The local for the current receiver of a message that tells each of them something else. No name
 /// in a protocol contains a space.
@@ -602,48 +604,46 @@ impl Checker {
             return self.made(which, arguments, place, scope);
         }
 
-        if name.text == "alive" && !scope.is_claim {
-            let help = "an actor cannot see that another one has crashed; it can only stop \
-                        waiting: `action name after 500 to 700`";
-            let message = "only claims can use `alive`";
-            return self.mistake(place, message, help).none();
+        if let Some(role) = position(&self.roles, &name.text) {
+            self.check_arity(&name.text, 1, arguments.len(), &place)?;
+            let role = RoleId(small(role)?);
+            self.note("role", name, &self.roles[role].0.range);
+            let number = self.typed(Type::Number, &arguments[0], scope)?;
+            let actor = self.types.known(Type::Actor, place);
+            return Some((Expr::Actor(role, Box::new(number)), actor));
         }
 
-        let role = position(&self.roles, &name.text);
-
-        if role.is_none() && !FUNCTIONS.contains(&name.text.as_str()) {
-            let functions = FUNCTIONS
-                .into_iter()
-                .filter(|name| scope.is_claim || *name != "alive");
-
-            let all = functions
+        let is_allowed = |builtin: &&Builtin| scope.is_claim || !builtin.is_for_claims_only();
+        let Some(builtin) = find_function(&name.text) else {
+            let functions = BUILTINS.iter().filter(is_allowed);
+            let candidates = functions
+                .map(|builtin| builtin.name)
                 .chain(texts(&self.records))
                 .chain(texts(&self.roles));
-            return self.unknown("function", name, all).none();
-        }
-
-        let (wanted, values, example) = match name.text.as_str() {
-            "max" | "min" | "agree" => (2, "values", "x, y"),
-            _ => (1, "value", "x"),
+            return self.unknown("function", name, candidates).none();
         };
 
-        if arguments.len() != wanted {
-            let name = &name.text;
-            let gets = arguments.len();
-
-            let message = format!("`{name}` takes {wanted} {values} but gets {gets}");
-            let help = format!("write `{name}({example})`");
+        if !is_allowed(&builtin) {
+            let help = "an actor cannot see that another one has crashed; it can only stop \
+                        waiting: `action name after 500 to 700`";
+            let message = format!("only claims can use `{}`", builtin.name);
             return self.mistake(place, message, help).none();
         }
 
-        let Some(role) = role.and_then(small).map(RoleId) else {
-            return self.function(&name.text, arguments, place, scope);
-        };
+        self.check_arity(builtin.name, builtin.arity(), arguments.len(), &place)?;
+        self.check_builtin_call(builtin.signature, arguments, place, scope)
+    }
 
-        self.note("role", name, &self.roles[role].0.range);
-        let number = self.typed(Type::Number, &arguments[0], scope)?;
-        let actor = self.types.known(Type::Actor, place);
-        Some((Expr::Actor(role, Box::new(number)), actor))
+    /// Reports a call with the wrong number of arguments, and then returns `None`.
+    fn check_arity(&self, name: &str, expected: usize, actual: usize, span: &Place) -> Option<()> {
+        if actual == expected {
+            return Some(());
+        }
+
+        let values = counted(expected, "value");
+        let message = format!("`{name}` takes {values} but gets {actual}");
+        let help = format!("write `{name}({})`", ["x", "y"][..expected].join(", "));
+        self.mistake(span.clone(), message, help).none()
     }
 
     /// `entry(1, v)`.
@@ -676,51 +676,47 @@ impl Checker {
         (values.len() == fields.len()).then_some((Expr::Record(which, values), record))
     }
 
-    fn function(
+    /// Type checks and lowers a call of a built-in function with the right number of arguments.
+    fn check_builtin_call(
         &mut self,
-        name: &str,
+        signature: Signature,
         arguments: &[ExprNode],
-        place: Place,
-
+        span: Place,
         scope: &mut Scope,
     ) -> Checked {
-        let (takes, function, gives) = match name {
-            "majority" => (Type::Set, Function::Majority, Type::Number),
-
-            "number" => (Type::Actor, Function::Number, Type::Number),
-            "next" => (Type::Actor, Function::Next, Type::Actor),
-            "previous" => (Type::Actor, Function::Previous, Type::Actor),
-            "alive" => (Type::Actor, Function::Alive, Type::Truth),
-            "max" => return self.larger_or_smaller(BinaryFunction::Max, arguments, place, scope),
-            "min" => return self.larger_or_smaller(BinaryFunction::Min, arguments, place, scope),
-            "agree" => {
-                let of = self.types.unknown();
-                let list = self.types.list(of, &place);
-                let a = self.same(list, &arguments[0], scope)?;
-                let b = self.same(list, &arguments[1], scope)?;
-                let truth = self.types.known(Type::Truth, place);
-                return Some((BinaryFunction::Agree.of(a, b), truth));
+        // All lists in one call have the same element type.
+        let element = self.types.unknown();
+        let mut list = None;
+        let mut check_argument = |index: usize, expected: ValueType| {
+            if expected == ValueType::List {
+                let list = *list.get_or_insert_with(|| self.types.list(element, &span));
+                self.same(list, &arguments[index], scope)
+            } else {
+                self.typed(
+                    instantiate_type(expected, element),
+                    &arguments[index],
+                    scope,
+                )
             }
-            "first" | "last" => return self.end_of(name, &arguments[0], place, scope),
-            _ => return self.count_of(&arguments[0], place, scope),
         };
 
-        let argument = self.typed(takes, &arguments[0], scope)?;
-        Some((function.of(argument), self.types.known(gives, place)))
-    }
+        let (call, result) = match signature {
+            Signature::Unary(function, parameter, result) => {
+                (function.of(check_argument(0, parameter)?), result)
+            }
+            Signature::Binary(function, [left, right], result) => {
+                let left = check_argument(0, left)?;
+                (function.of(left, check_argument(1, right)?), result)
+            }
+            Signature::Count => return self.count_of(&arguments[0], span, scope),
+            Signature::Select(function, each) => {
+                return self.end_of(function, each, &arguments[0], span, scope);
+            }
+            Signature::Sum => unreachable!("the parser turns every `sum(` into a loop"),
+        };
 
-    /// `max(a, b)` or `min(a, b)`.
-    fn larger_or_smaller(
-        &mut self,
-        function: BinaryFunction,
-        arguments: &[ExprNode],
-        place: Place,
-        scope: &mut Scope,
-    ) -> Checked {
-        let a = self.typed(Type::Number, &arguments[0], scope)?;
-        let b = self.typed(Type::Number, &arguments[1], scope)?;
-        let number = self.types.known(Type::Number, place);
-        Some((function.of(a, b), number))
+        let result = instantiate_type(result, element);
+        Some((call, self.types.known(result, span)))
     }
 
     /// `count(votes)`, also of messages under way.
@@ -739,16 +735,12 @@ impl Checker {
     /// The first or the last value of a list, or member of a set.
     fn end_of(
         &mut self,
-        name: &str,
+        function: Function,
+        each: Each,
         argument: &ExprNode,
         place: Place,
         scope: &mut Scope,
     ) -> Checked {
-        let (each, function) = if name == "first" {
-            (Each::First, Function::First)
-        } else {
-            (Each::Last, Function::Last)
-        };
         let (whole, holds) = self.expression(argument, scope)?;
 
         if self.types.get(holds) == Some(Type::Set) {
@@ -1026,6 +1018,17 @@ struct Domain {
     holds: TypeId,
     /// The role of its members, if the text shows it.
     role: Option<RoleId>,
+}
+
+/// Converts a type from the table of built-in functions. A list gets this `element` type.
+fn instantiate_type(declared: ValueType, element: TypeId) -> Type {
+    match declared {
+        ValueType::Number => Type::Number,
+        ValueType::Actor => Type::Actor,
+        ValueType::Set => Type::Set,
+        ValueType::List => Type::List(element),
+        ValueType::Truth => Type::Truth,
+    }
 }
 
 /// The role of an actor, if the text shows it.

@@ -2,6 +2,7 @@
 
 use crate::analysis::types::{Names, TypeId, Types};
 use crate::analysis::uses::Noted;
+use crate::builtin::{Signature, find_function};
 use crate::foreign_syntax;
 use crate::program::{LabelId, MessageId, RegisterId, RoleId, index};
 use crate::tree::{Label, Named, RecordNode, RegisterNode, RoleNode, STATEMENTS, Tree};
@@ -12,11 +13,6 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The functions that take their arguments in brackets.
-pub const FUNCTIONS: [&str; 12] = [
-    "count", "sum", "majority", "number", "next", "previous", "first", "last", "max", "min",
-    "agree", "alive",
-];
 /// The words besides [`STATEMENTS`] that cannot be used as names.
 const RESERVED: [&str; 31] = [
     "role",
@@ -102,54 +98,55 @@ pub struct KnownRecord {
 }
 
 /// Something that an author has given a name.
-pub trait Called {
+pub trait HasName {
     /// That name.
     fn name(&self) -> &Named;
 }
 
-impl Called for Named {
+impl HasName for Named {
     fn name(&self) -> &Named {
         self
     }
 }
 
-impl<T> Called for (Named, T) {
+impl<T> HasName for (Named, T) {
     fn name(&self) -> &Named {
         &self.0
     }
 }
 
-macro_rules! called {
-    ($($thing:ty),+) => {$(
-        impl Called for $thing {
+/// Implements [`HasName`] for structs with a field `name`.
+macro_rules! impl_has_name {
+    ($($type:ty),+) => {$(
+        impl HasName for $type {
             fn name(&self) -> &Named {
                 &self.name
             }
         }
     )+};
 }
-pub(crate) use called;
+pub(crate) use impl_has_name;
 
-called!(KnownRegister, KnownMessage, KnownRecord);
-called!(Label, RecordNode, RegisterNode, RoleNode);
+impl_has_name!(KnownRegister, KnownMessage, KnownRecord);
+impl_has_name!(Label, RecordNode, RegisterNode, RoleNode);
 
 /// The position of what has this name.
-pub fn position<T: Called>(all: &[T], name: &str) -> Option<usize> {
+pub fn position<T: HasName>(all: &[T], name: &str) -> Option<usize> {
     all.iter().position(|it| it.name().text == name)
 }
 
 /// The names of all of them.
-pub fn names<T: Called>(all: &[T]) -> Vec<&Named> {
-    all.iter().map(Called::name).collect()
+pub fn names<T: HasName>(all: &[T]) -> Vec<&Named> {
+    all.iter().map(HasName::name).collect()
 }
 
 /// Copies of their names.
-pub fn copies<T: Called>(all: &[T]) -> Vec<String> {
+pub fn copies<T: HasName>(all: &[T]) -> Vec<String> {
     texts(all).map(String::from).collect()
 }
 
 /// The same as texts.
-pub fn texts<T: Called>(all: &[T]) -> impl Iterator<Item = &str> + Clone {
+pub fn texts<T: HasName>(all: &[T]) -> impl Iterator<Item = &str> + Clone {
     all.iter().map(|it| it.name().text.as_str())
 }
 
@@ -333,8 +330,8 @@ impl Checker {
 
         // Any other function gives way to a record of the same name, so that a new function never
         // breaks a protocol. `sum(` always begins a loop.
-        if name.text == "sum" {
-            let message = "`sum` is already a function";
+        if find_function(&name.text).is_some_and(|builtin| builtin.signature == Signature::Sum) {
+            let message = format!("`{}` is already a function", name.text);
             self.mistake(self.place(&name.range), message, "rename the record");
         }
 

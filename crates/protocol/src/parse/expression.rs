@@ -1,5 +1,6 @@
 //! Turns tokens into expressions, and into texts that contain values.
 
+use crate::builtin::{Signature, find_function};
 use crate::parse::cursor::{Cursor, names};
 use crate::token::{Token, tell, tokens};
 use crate::tree::{Each, ExprKind, ExprNode, MessageNode, Named, Operator, Text, TextPartNode};
@@ -251,11 +252,12 @@ fn named(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprKind> {
     }
 
     // `first`, `last` and `count` are also functions of a whole set or list.
-    let each = match name.text.as_str() {
-        "first" if is_about_one(cursor) => return one_of(cursor, Each::First, depth),
-        "last" if is_about_one(cursor) => return one_of(cursor, Each::Last, depth),
-        "count" if is_about_each(cursor, ")") => Each::Count,
-        "sum" => Each::Sum,
+    let each = match find_function(&name.text).map(|builtin| builtin.signature) {
+        Some(Signature::Select(_, each)) if is_about_one(cursor) => {
+            return one_of(cursor, each, depth);
+        }
+        Some(Signature::Count) if is_about_each(cursor, ")") => Each::Count,
+        Some(Signature::Sum) => Each::Sum,
         _ => return Ok(ExprKind::Call(name, values(cursor, ")", depth)?)),
     };
     let kind = each_of(cursor, each, depth)?;
