@@ -7,7 +7,7 @@ use crate::program::{
 use crate::value::Value;
 use std::borrow::Cow;
 
-/// The program as its protocol means it: without the lines that are `off`.
+/// Returns the program without the lines that are `off`, which is how its protocol means it.
 pub fn own(program: &Program) -> Cow<'_, Program> {
     if program.off.is_empty() {
         Cow::Borrowed(program)
@@ -16,10 +16,11 @@ pub fn own(program: &Program) -> Cow<'_, Program> {
     }
 }
 
-/// The program without the lines that have these labels: a guard always holds, a statement does
-/// nothing, a rule never runs and no message waits for it, a register is reset by a crash, and
+/// Returns the program without the lines that have these labels: a guard always holds, a statement
+/// does nothing, a rule never runs and no message waits for it, a register is reset by a crash, and
 /// channels do not keep order.
-/// Rules and registers keep their positions, because runs, links and random times refer to them.
+///
+/// Rules and registers keep their indices, because runs, links and random times refer to them.
 pub fn without(program: &Program, labels: &[LabelId]) -> Program {
     let mut program = program.clone();
     let is_dropped = |label: Option<LabelId>| label.is_some_and(|label| labels.contains(&label));
@@ -53,7 +54,7 @@ pub fn without(program: &Program, labels: &[LabelId]) -> Program {
     program
 }
 
-/// The program with messages that are handled as soon as they arrive.
+/// Returns the program with messages that are handled as soon as they arrive.
 pub fn without_queues(program: &Program) -> Program {
     let mut program = program.clone();
     for rule in program.roles.iter_mut().flat_map(|role| &mut role.rules) {
@@ -79,15 +80,16 @@ fn drop_from(block: &mut Vec<Statement>, is_dropped: &dyn Fn(Option<LabelId>) ->
     }
 }
 
-/// The program without some of its claims: only those that `stay` are checked. All keep their
-/// positions.
+/// Returns the program in which only the claims that `keep` accepts are checked. All claims keep
+/// their IDs.
 pub fn with_claims(program: &Program, stay: impl Fn(ClaimId, &Claim) -> bool) -> Program {
     let mut less = program.clone();
     for (id, claim) in program.numbered_claims() {
         if stay(id, claim) {
             continue;
         }
-        // The picture could show whether it holds, but searches ignore it.
+        // Searches ignore a judge, so this disables the claim without shifting the IDs of the
+        // others.
         less.claims[id.0].register = None;
         less.claims[id.0].kind = ClaimKind::Judge {
             yes: String::new(),
@@ -97,8 +99,8 @@ pub fn with_claims(program: &Program, stay: impl Fn(ClaimId, &Claim) -> bool) ->
     less
 }
 
-/// The program as searches see it: without sentences, labels, texts in the picture and names for
-/// readers. A change to these makes no new search necessary.
+/// Returns the program as searches see it: without sentences, labels, texts in the picture and
+/// display names. So a change to these does not invalidate cached results.
 pub fn without_texts(program: &Program) -> Program {
     let mut program = program.clone();
     program.labels.clear();
@@ -108,6 +110,7 @@ pub fn without_texts(program: &Program) -> Program {
     }
 
     for role in &mut program.roles {
+        // Cached outcomes contain display names if the outcome is an actor.
         if !program.outcome_has_names {
             role.called = None;
         }
@@ -129,7 +132,8 @@ pub fn without_texts(program: &Program) -> Program {
     program
 }
 
-/// Removes the texts from a block. Values in them that may cause a runtime error stay.
+/// Removes the texts from a block. Values in them that may cause a runtime error stay, because a
+/// search must find that error.
 fn silence(block: &mut Vec<Statement>) {
     for statement in &mut *block {
         statement.label = None;

@@ -189,7 +189,7 @@ pub enum HiddenInput {
     Nothing,
     /// The numbers of actors, or their order. Such actors are not interchangeable.
     ActorNumbers,
-    /// Which actors are up. Only claims may ask, and searches then keep crashed actors down.
+    /// Which actors are up. Only claims may ask. Searches then split a crash from its restart.
     Crashes,
 }
 

@@ -26,7 +26,7 @@ pub enum ClaimKind {
     Never(Never),
 }
 
-/// What decides whether a claim is true.
+/// The part of the state graph that decides whether a claim is true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DecidedBy {
     /// Nothing: only the picture shows it.
@@ -35,12 +35,12 @@ pub enum DecidedBy {
     States,
     /// Each step.
     Steps,
-    /// What can follow after each state.
+    /// The runs that can follow each state.
     Futures,
 }
 
 impl ClaimKind {
-    /// What decides whether such a claim is true.
+    /// Returns the part of the state graph that decides whether such a claim is true.
     pub fn decided_by(&self) -> DecidedBy {
         match self {
             ClaimKind::Judge { .. } => DecidedBy::Nothing,
@@ -50,7 +50,7 @@ impl ClaimKind {
         }
     }
 
-    /// What such a claim says about its condition, after the name of the claim.
+    /// Returns the words that follow the name of such a claim in a verdict.
     pub fn says(&self) -> &'static str {
         match self {
             ClaimKind::Invariant | ClaimKind::Judge { .. } => "holds",
@@ -62,7 +62,7 @@ impl ClaimKind {
     }
 }
 
-/// Something that never happens to a value on any step.
+/// The change of a value that a `never` claim forbids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Never {
     /// It changes, once it is not `none`.
@@ -74,7 +74,7 @@ pub enum Never {
 }
 
 impl Never {
-    /// The word after `never`.
+    /// Returns the keyword after `never`.
     pub fn word(self) -> &'static str {
         match self {
             Never::Changes => "changes",

@@ -7,14 +7,14 @@ use serde::Serialize;
 /// The actors of a run, and its limits.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Cluster {
-    /// The number of the first actor of each role, and the number after the last actor.
+    /// The ID of the first actor of each role, and then the total number of actors.
     bounds: Vec<u8>,
     /// The limits of the program, in its order.
     pub limits: Vec<i32>,
 }
 
 impl Cluster {
-    /// A cluster with these numbers of actors, in the order of the program.
+    /// Creates a cluster with this many actors of each role, in the order of the program.
     ///
     /// # Panics
     ///
@@ -35,32 +35,32 @@ impl Cluster {
         Cluster { bounds, limits }
     }
 
-    /// How many actors there are.
+    /// Returns the number of actors.
     #[inline]
     pub fn size(&self) -> u8 {
         self.bounds[self.bounds.len() - 1]
     }
 
-    /// All actors, in order.
+    /// Returns all actors, in order.
     #[inline]
     pub fn actors(&self) -> impl Iterator<Item = ActorId> + use<> {
         (0..self.size()).map(ActorId)
     }
 
-    /// The actors of a role, in order.
+    /// Returns the actors of a role, in order.
     #[inline]
     pub fn of(&self, role: RoleId) -> impl Iterator<Item = ActorId> + use<> {
         let role = usize::from(role.0);
         (self.bounds[role]..self.bounds[role + 1]).map(ActorId)
     }
 
-    /// The same as a set.
+    /// Returns the actors of a role as a bit set.
     #[inline]
     pub fn set(&self, role: RoleId) -> u64 {
         self.of(role).fold(0, |set, actor| set | 1 << actor.0)
     }
 
-    /// The role of an actor.
+    /// Returns the role of an actor.
     #[inline]
     pub fn role(&self, actor: ActorId) -> RoleId {
         RoleId(self.place(actor) as u8)
@@ -74,12 +74,12 @@ impl Cluster {
             .count()
     }
 
-    /// The number of an actor within its role, from 1.
+    /// Returns the number of an actor within its role, from 1.
     pub fn number(&self, actor: ActorId) -> u8 {
         actor.0 - self.bounds[self.place(actor)] + 1
     }
 
-    /// The actor of a role with this number, from 1.
+    /// Returns the actor of a role with this number, from 1.
     pub fn actor(&self, role: RoleId, number: i32) -> Option<ActorId> {
         let role = usize::from(role.0);
         let nth = u8::try_from(number).ok()?.checked_sub(1)?;
@@ -87,7 +87,8 @@ impl Cluster {
         (actor < self.bounds[role + 1]).then_some(ActorId(actor))
     }
 
-    /// The actor after this one in the ring of its role: after the last one comes the first.
+    /// Returns the actor after this one in the ring of its role: after the last one comes the
+    /// first.
     pub fn next(&self, actor: ActorId) -> ActorId {
         let role = self.place(actor);
         let is_last = actor.0 + 1 == self.bounds[role + 1];
@@ -98,7 +99,7 @@ impl Cluster {
         })
     }
 
-    /// The actor before this one in the ring of its role.
+    /// Returns the actor before this one in the ring of its role.
     pub fn previous(&self, actor: ActorId) -> ActorId {
         let role = self.place(actor);
         let is_first = actor.0 == self.bounds[role];

@@ -22,18 +22,18 @@ pub type Registers = Vec<Value>;
 /// A message and what it carries.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Message {
-    /// Its position in the program.
+    /// Its type.
     pub name: MessageId,
     /// The values that it carries.
     pub carries: Vec<Value>,
 }
 
-/// A channel: two actors, and whether what travels on it tells of a crash.
+/// A channel: the sender, the receiver, and whether it carries crash notifications.
 pub type Channel = (ActorId, ActorId, bool);
 
 impl Message {
-    /// The channel on which it travels. Each crash is told on a channel of its own, so that no
-    /// other message has to arrive before.
+    /// Returns the channel on which it travels. Each crash is notified on a channel of its own, so
+    /// that no other message has to arrive first.
     pub fn channel(&self, program: &Program, from: ActorId, to: ActorId) -> Channel {
         match self.carries.first() {
             Some(Value::Actor(who)) if program.crash == Some(self.name) => (*who, to, true),
@@ -41,7 +41,7 @@ impl Message {
         }
     }
 
-    /// It as claims see it while it is under way from one actor to another.
+    /// Returns the message as claims see it while it is in flight.
     pub fn under_way(&self, from: ActorId, to: ActorId) -> UnderWay {
         let ends = [from, to].map(Value::Actor);
         (
@@ -50,12 +50,12 @@ impl Message {
         )
     }
 
-    /// The locals with which a rule for it begins: what it carries, and its sender.
+    /// Returns the initial locals of a rule that handles it: its values, and then its sender.
     fn locals(&self, from: ActorId) -> Vec<Value> {
         [self.carries.as_slice(), &[Value::Actor(from)]].concat()
     }
 
-    /// The approximate size of its values in bytes.
+    /// Returns the approximate size of its values in bytes.
     pub fn bytes(&self) -> usize {
         self.carries.iter().map(Value::bytes).sum()
     }
@@ -72,27 +72,26 @@ pub struct Sent {
     pub shown: String,
 }
 
-/// An action that an actor can do now.
+/// An enabled action, with a choice of its parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// The position of the action among the rules of its role.
+    /// The index of the action among the rules of its role.
     pub rule: usize,
-    /// The position of its parameter in the set or list from which that is chosen; 0 if the action
-    /// has none.
+    /// The index of its parameter in the set or list from which that is chosen; 0 if it has none.
     pub nth: usize,
 }
 
 impl Choice {
-    /// An action without a parameter.
+    /// Creates the choice of an action that has no parameter.
     pub const fn only(rule: usize) -> Choice {
         Choice { rule, nth: 0 }
     }
 }
 
-/// What a rule does to its actor, and what it asks of the world.
+/// The result of running a rule: the actor's new registers, and its requests to the world.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Effect {
-    /// The position of the rule in its role.
+    /// The index of the rule in its role.
     pub rule: usize,
     /// The parameter, if it is an action that has one.
     pub chosen: Option<Value>,
@@ -100,23 +99,23 @@ pub struct Effect {
     pub registers: Registers,
     /// The messages that it sends, in order.
     pub sends: Vec<Sent>,
-    /// The actions, as positions of rules, whose wait begins again.
+    /// The indices of the actions whose timers restart.
     pub resets: Vec<usize>,
-    /// Its sentence.
+    /// The text of its `say` statements.
     pub said: String,
 }
 
 /// An error while a rule or a claim is evaluated: the first of an empty list, a division by zero.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RuntimeError {
-    /// What went wrong.
+    /// The description of the error.
     pub message: String,
     /// The line that caused it, as a range of bytes in the source.
     pub range: Range<usize>,
 }
 
 impl RuntimeError {
-    /// Turns what went wrong into an error of a line.
+    /// Returns a function for `map_err` that attaches this source range to a message.
     pub fn at(range: &Range<usize>) -> impl Fn(String) -> RuntimeError {
         move |message| RuntimeError {
             message,
@@ -125,10 +124,10 @@ impl RuntimeError {
     }
 }
 
-/// What rules and claims compute.
+/// The result of evaluating a rule or a claim.
 pub type Computed<T> = Result<T, RuntimeError>;
 
-/// An actor that is about to do something.
+/// Evaluates the rules of one actor in one state.
 #[derive(Clone, Copy, Debug)]
 pub struct Acting<'a> {
     /// The protocol.
@@ -144,11 +143,12 @@ pub struct Acting<'a> {
     /// Whether its sentences are needed. If not, they are not created, but their values are still
     /// evaluated, so that errors are found.
     pub is_heard: bool,
-    /// Whether the texts that the picture shows for its messages are needed.
+    /// Whether the labels that the picture shows for its messages are needed.
     pub is_seen: bool,
 }
 
-/// The first values of an actor's registers. Durable registers keep the values in `kept`, if given.
+/// Evaluates the initial values of an actor's registers. After a crash, durable registers keep
+/// their values from `before_crash`.
 pub fn first(
     program: &Program,
     cluster: &Cluster,
@@ -182,14 +182,13 @@ pub fn first(
 }
 
 impl<'a> Acting<'a> {
-    /// The effect of a message: runs the first rule for it whose guards hold. `None` if there is
-    /// none.
+    /// Runs the first rule for this message whose guards hold. Returns `None` if there is none.
     pub fn receive(&self, message: &Message, from: ActorId) -> Computed<Option<Effect>> {
         let locals = message.locals(from);
         self.first_that_fits(&locals, |rule| rule.is_for(message.name))
     }
 
-    /// Whether a message has an effect: whether the guards of a rule for it hold.
+    /// Returns whether the guards of any rule for this message hold.
     pub fn takes(&self, message: &Message, from: ActorId) -> Computed<bool> {
         let locals = message.locals(from);
         for rule in self.rules() {
@@ -200,13 +199,13 @@ impl<'a> Acting<'a> {
         Ok(false)
     }
 
-    /// The effect of a restart after a crash.
+    /// Runs the first rule `on restart` whose guards hold. Returns `None` if there is none.
     pub fn restart(&self) -> Computed<Option<Effect>> {
         self.first_that_fits(&[], |rule| rule.trigger == Trigger::Restart)
     }
 
-    /// The actions whose guards hold, each with every parameter for which they do. The choice of a
-    /// first value is not among them.
+    /// Returns the actions whose guards hold, each with every parameter for which they do. The
+    /// choice of an initial value is not among them.
     pub fn enabled(&self) -> Computed<Vec<Choice>> {
         let mut all = Vec::new();
         for (rule, it) in self.rules().iter().enumerate() {
@@ -231,7 +230,7 @@ impl<'a> Acting<'a> {
         Ok(all)
     }
 
-    /// The locals with which an action can begin: one list for each parameter that may be chosen.
+    /// Returns the possible initial locals of an action: one list for each value of its parameter.
     /// Without a parameter, there is one list, which is empty.
     pub fn parameters(&self, rule: usize) -> Computed<Vec<Vec<Value>>> {
         let rule = &self.rules()[rule];
@@ -243,14 +242,14 @@ impl<'a> Acting<'a> {
         Ok(all.into_iter().map(|one| vec![one]).collect())
     }
 
-    /// The values from which the parameter of an action is chosen.
+    /// Evaluates the set or list from which the parameter of an action is chosen.
     fn chosen_from(&self, rule: &Rule, choices: &Expr) -> Computed<Vec<Value>> {
         let all = self.frame(&[]).value(choices);
         all.and_then(|all| members_of(&all))
             .map_err(RuntimeError::at(&rule.range))
     }
 
-    /// The effect of an action that is enabled.
+    /// Runs an action. The caller has checked that it is enabled.
     pub fn act(&self, Choice { rule, nth }: Choice) -> Computed<Effect> {
         let action = &self.rules()[rule];
         let all = action.choices().map(|all| self.chosen_from(action, all));
@@ -277,7 +276,7 @@ impl<'a> Acting<'a> {
         Ok(None)
     }
 
-    /// The first guard of an action that does not hold.
+    /// Returns the first guard of an action that does not hold.
     pub fn refused_by(&self, Choice { rule, nth }: Choice) -> Computed<Option<&'a Guard>> {
         failing(
             &self.rules()[rule],
@@ -331,7 +330,7 @@ impl<'a> Acting<'a> {
         Ok(())
     }
 
-    /// The same actor, with the registers that it has now.
+    /// Returns an evaluator that sees the registers as the statements so far have left them.
     fn after<'e>(&self, effect: &'e Effect) -> Acting<'e>
     where
         'a: 'e,
@@ -342,6 +341,7 @@ impl<'a> Acting<'a> {
         }
     }
 
+    /// Runs a statement that contains no block.
     fn step(
         &self,
         does: &Instruction,
@@ -395,7 +395,8 @@ impl<'a> Acting<'a> {
         Ok(())
     }
 
-    /// A sentence; empty if it is not needed.
+    /// Renders a sentence. If it is not needed, only evaluates its values and returns an empty
+    /// text.
     fn sentence(&self, parts: &[TextPart], frame: &mut Frame<'_>) -> Result<String, String> {
         if self.is_heard {
             return show::text(self.program, self.cluster, parts, frame);
@@ -409,7 +410,7 @@ impl<'a> Acting<'a> {
         Ok(String::new())
     }
 
-    /// The text that the picture shows for a message; empty if it is not needed.
+    /// Renders the first label whose condition holds; empty if labels are not needed.
     fn shown_as(&self, texts: &[(Expr, Vec<TextPart>)], frame: &mut Frame<'_>) -> String {
         let mut texts = texts.iter().filter(|_| self.is_seen);
         let text = texts.find(|(condition, _)| frame.truth(condition) == Ok(true));
@@ -432,7 +433,7 @@ impl<'a> Acting<'a> {
     }
 }
 
-/// The first guard of a rule that does not hold.
+/// Returns the first guard of a rule that does not hold.
 fn failing<'r>(rule: &'r Rule, frame: &mut Frame<'_>) -> Computed<Option<&'r Guard>> {
     for guard in &rule.guards {
         let holds = frame.truth(&guard.condition);

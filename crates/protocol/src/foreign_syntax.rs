@@ -1,20 +1,19 @@
-//! Recognizes what authors write out of habit from other languages, and suggests what to write
-//! instead.
+//! Recognizes syntax from other languages, and suggests what to write instead.
 
 use diagnostic::help::Help;
 
-/// A sign from another language.
+/// An operator or punctuation mark from another language.
 pub struct Foreign<'a> {
-    /// The sign.
+    /// The symbol as it is quoted in the error.
     pub sign: &'a str,
-    /// The number of bytes to skip: the sign, or a whole comment.
+    /// The number of bytes to skip: the symbol, or a whole comment.
     pub length: usize,
-    /// What to write.
+    /// The suggested replacement.
     pub help: Help,
 }
 
-/// Signs that have the same replacement everywhere, and what to add to that. Without a replacement,
-/// the sign only has to go.
+/// Foreign symbols, their replacements, and a help text unless it is just "write …". An empty
+/// replacement removes the symbol. The first match wins, so longer symbols come first.
 const SIGNS: [(&str, &str, &str); 22] = [
     ("===", "=", ""),
     ("==", "=", ""),
@@ -44,8 +43,8 @@ const SIGNS: [(&str, &str, &str); 22] = [
     ("”", "\"", "put texts in double quotes, `\"`"),
 ];
 
-/// Finds a sign from another language at the beginning of `rest`, the rest of a line. `name` is
-/// the name before it, for examples, and `is_first` says whether nothing precedes it on its line.
+/// Finds a foreign symbol at the beginning of `rest`, the rest of a line. `name` is the name before
+/// it, for examples, and `starts_line` says whether nothing precedes it on its line.
 pub fn sign<'a>(rest: &'a str, name: &str, is_first: bool) -> Option<Foreign<'a>> {
     // Most tokens are names and numbers.
     if rest.starts_with(|first: char| first.is_ascii_alphanumeric()) {
@@ -81,6 +80,7 @@ pub fn sign<'a>(rest: &'a str, name: &str, is_first: bool) -> Option<Foreign<'a>
 
     let ends_line = |length: usize| is_empty(&rest[length..]);
     for (sign, operator) in [("++", "+"), ("--", "-")] {
+        // `a --1` is a valid subtraction, so `--` is foreign only at the end of a line.
         if rest.starts_with(sign) && (sign == "++" || ends_line(2)) {
             let help = Help::from(format!("write `{name} = {name} {operator} 1`"));
             return foreign(2, help.instead(sign, format!(" = {name} {operator} 1")));
@@ -94,7 +94,7 @@ pub fn sign<'a>(rest: &'a str, name: &str, is_first: bool) -> Option<Foreign<'a>
     let opens = rest.starts_with('{') && ends_line(1);
     let closes = rest.starts_with('}') && is_first;
     if opens || closes {
-        // Both brackets are reported as one mistake.
+        // Both braces get the same text, so that they are reported as one error.
         return Some(Foreign {
             sign: "{ }",
             length: 1,
@@ -105,16 +105,16 @@ pub fn sign<'a>(rest: &'a str, name: &str, is_first: bool) -> Option<Foreign<'a>
     None
 }
 
-/// What to do with a bracket or a word that opens a block.
+/// The help for a brace or a word that opens a block.
 pub const INDENT: &str = "remove it: blocks are marked by indentation alone";
 
-/// Whether the rest of a line is empty or a comment.
+/// Returns whether the rest of a line is empty or a comment.
 fn is_empty(rest: &str) -> bool {
     let rest = rest.trim_start();
     rest.is_empty() || rest.starts_with('#')
 }
 
-/// What to write instead of a line that begins with `word`, followed by the name `next`.
+/// Returns help for a line that begins with a keyword of another language, followed by `next_name`.
 pub fn beginning(word: &str, next: Option<&str>) -> Option<String> {
     let help = match word {
         "elif" | "elsif" | "elseif" => "write `else if …`",
@@ -145,7 +145,7 @@ pub fn beginning(word: &str, next: Option<&str>) -> Option<String> {
     Some(help.to_string())
 }
 
-/// What to write instead of `word` where a value is expected.
+/// Returns help for a literal of another language, such as `true` or `null`.
 pub fn value(word: &str) -> Option<&'static str> {
     match word {
         "true" | "false" => {
@@ -156,7 +156,7 @@ pub fn value(word: &str) -> Option<&'static str> {
     }
 }
 
-/// The number of milliseconds in a unit of time.
+/// Returns the number of milliseconds in a unit of time.
 pub fn milliseconds(unit: &str) -> Option<i32> {
     match unit {
         "ms" | "msec" | "millis" | "milliseconds" => Some(1),

@@ -12,19 +12,19 @@ use std::borrow::Cow;
 use std::fmt::Debug;
 use std::ops::Range;
 
-/// The maximum number of ways in which an actor can tell each receiver one of several values.
+/// The maximum number of ways to assign one of several values to each receiver of a message.
 const WAYS_MAX: usize = 1_000;
 
-/// A message under way: its name, and a record of what it carries, its sender and its receiver.
+/// A message in flight: its type, and a record of its values, its sender and its receiver.
 pub type UnderWay = (MessageId, Value);
 
 /// The registers of all actors, for an action that looks at them.
 pub trait Everyone: Debug {
-    /// The registers of an actor.
+    /// Returns the registers of an actor.
     fn registers(&self, actor: ActorId) -> &[Value];
 }
 
-/// Everything that an expression can see.
+/// The environment in which an expression is evaluated.
 pub struct Frame<'a> {
     /// The protocol.
     pub program: &'a Program,
@@ -47,7 +47,7 @@ pub struct Frame<'a> {
 }
 
 impl<'a> Frame<'a> {
-    /// Nobody and nothing to look at yet.
+    /// Creates a context without an actor, registers or locals.
     #[inline]
     pub fn new(program: &'a Program, cluster: &'a Cluster) -> Frame<'a> {
         Frame {
@@ -63,13 +63,13 @@ impl<'a> Frame<'a> {
         }
     }
 
-    /// Gives the local at this position a value, and forgets those after it.
+    /// Sets the local at this index, and drops those after it.
     pub fn bind(&mut self, at: usize, value: Value) {
         self.forget(at);
         self.locals.to_mut().push(value);
     }
 
-    /// Forgets the locals from this position on.
+    /// Drops the locals from this index on.
     pub fn forget(&mut self, from: usize) {
         match &mut self.locals {
             Cow::Borrowed(all) => *all = &all[..from.min(all.len())],
@@ -77,7 +77,7 @@ impl<'a> Frame<'a> {
         }
     }
 
-    /// The value of an expression.
+    /// Evaluates an expression. The error is a message for the author.
     pub fn value(&mut self, expr: &Expr) -> Result<Value, String> {
         Ok(match expr {
             Expr::Value(value) => value.clone(),
@@ -137,7 +137,7 @@ impl<'a> Frame<'a> {
             }
             Expr::Binary(operator, a, b) => self.binary(*operator, a, b)?,
 
-            // What only claims, and actions that look at others, can ask.
+            // Only claims, and actions that look at others, can ask for these.
             Expr::RegisterOf(actor, role, register) => {
                 self.register_of(actor, *role, *register)?.clone()
             }
@@ -146,7 +146,7 @@ impl<'a> Frame<'a> {
                 Value::List(all.map(|(_, message)| message.clone()).collect())
             }
 
-            // Whatever goes through the members of a set or a list.
+            // Quantifiers and other loops over a set or a list.
             Expr::Each(each, first, names, domain, body) => {
                 let domain = self.value(domain)?;
                 self.each(*each, *first..*first + names.len() as u8, &domain, body)?
@@ -154,7 +154,7 @@ impl<'a> Frame<'a> {
         })
     }
 
-    /// A table with a place for each actor of a role, all with this value.
+    /// Builds a table with an entry for each actor of a role, all with this value.
     fn table(&mut self, role: RoleId, value: &Expr) -> Result<Value, String> {
         let value = self.value(value)?;
         let actors: Vec<ActorId> = self.cluster.of(role).collect();
@@ -162,7 +162,8 @@ impl<'a> Frame<'a> {
         Ok(Value::Table(first, vec![value; actors.len()]))
     }
 
-    /// All ways to tell each of these actors, who have one role, one of these values.
+    /// Lists all ways to assign one of the values to each receiver, as tables. The receivers have
+    /// the same role, and its other actors get `none`.
     fn ways(&mut self, values: &Expr, receivers: &Expr) -> Result<Value, String> {
         let values = members_of(&self.value(values)?)?;
         let Value::Set(receivers) = self.value(receivers)? else {
@@ -200,7 +201,7 @@ impl<'a> Frame<'a> {
         Ok(Value::List(tables.collect()))
     }
 
-    /// The value of an expression, without copying it if it is in a register or a message.
+    /// Evaluates an expression, without cloning its value if that is in a register or a message.
     #[inline]
     fn seen(&mut self, expr: &Expr) -> Result<Cow<'a, Value>, String> {
         let register = match expr {
@@ -215,7 +216,7 @@ impl<'a> Frame<'a> {
         Ok(Cow::Borrowed(register))
     }
 
-    /// The value of a condition.
+    /// Evaluates a condition.
     pub fn truth(&mut self, expr: &Expr) -> Result<bool, String> {
         match *self.seen(expr)? {
             Value::Truth(truth) => Ok(truth),
@@ -230,7 +231,7 @@ impl<'a> Frame<'a> {
         }
     }
 
-    /// The value of an expression that is an actor.
+    /// Evaluates an expression that must be an actor.
     pub fn actor(&mut self, expr: &Expr) -> Result<ActorId, String> {
         match self.value(expr)? {
             Value::Actor(actor) => Ok(actor),
@@ -238,7 +239,7 @@ impl<'a> Frame<'a> {
         }
     }
 
-    /// The value of a register of an actor, which must be of this role.
+    /// Reads a register of an actor, which must be of this role.
     fn register_of(
         &mut self,
         actor: &Expr,
@@ -347,8 +348,8 @@ impl<'a> Frame<'a> {
         Ok(Value::Truth(truth))
     }
 
-    /// The member for which a number is smallest, or largest; `first` is the local that stands for
-    /// it. `none` if there are no members.
+    /// Returns the member for which `body` is smallest or, with `is_last`, largest; `none` if there
+    /// are no members. `local` is the index of the loop variable.
     fn one_of(
         &mut self,
         is_last: bool,
@@ -362,6 +363,7 @@ impl<'a> Frame<'a> {
             self.bind(usize::from(first), member.clone());
             let number = self.number(body)?;
 
+            // A tie goes to the earlier member for `first`, and to the later one for `last`.
             let is_next = match &chosen {
                 None => true,
                 Some((best, _)) if is_last => number >= *best,
@@ -377,8 +379,8 @@ impl<'a> Frame<'a> {
         Ok(chosen.map_or(Value::None, |(_, member)| member))
     }
 
-    /// Evaluates a quantifier, count or sum over the members of `domain` for each of these locals,
-    /// or finds one of them.
+    /// Evaluates a quantifier, count, sum, filter or selection, with one nested loop over `domain`
+    /// for each of these locals.
     fn each(
         &mut self,
         each: Each,
@@ -390,6 +392,7 @@ impl<'a> Frame<'a> {
             return self.one_of(each == Each::Last, locals.start, domain, body);
         }
 
+        // Once all locals are bound, the recursion ends with the body.
         let Some(first) = locals.next() else {
             return match each {
                 Each::Count => Ok(Value::Number(i32::from(self.truth(body)?))),
@@ -398,6 +401,8 @@ impl<'a> Frame<'a> {
             };
         };
 
+        // The sum is wider than a number of the language, so that an overflow does not depend on
+        // the order of the members either.
         let mut sum = 0i64;
         let mut those = 0;
         let mut fault = None;
@@ -436,7 +441,7 @@ impl<'a> Frame<'a> {
     }
 }
 
-/// The members of a set or a list, in their order.
+/// Returns the members of a set or a list, in order.
 pub fn members_of(whole: &Value) -> Result<Vec<Value>, String> {
     match whole {
         Value::Set(set) => Ok(members(*set).map(Value::Actor).collect()),
@@ -456,7 +461,7 @@ fn of_two(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, Strin
             Value::Truth(a.iter().zip(b).all(|(a, b)| a == b))
         }
 
-        // Where there is nothing, there is `none`.
+        // Lists are indexed from 1, and a missing entry is `none`.
         (F::Item, Value::List(list), Value::Number(at)) => {
             let at = usize::try_from(*at).ok().and_then(|at| at.checked_sub(1));
             let item = at.and_then(|at| list.get(at).cloned());
@@ -512,7 +517,7 @@ fn of_two(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, Strin
     })
 }
 
-/// A list with more values at its end.
+/// Concatenates two lists, unless the result would be too long.
 fn joined(list: &[Value], more: &[Value]) -> Result<Value, String> {
     if list.len() + more.len() > LIST_MAX {
         Err(too_long())
@@ -521,7 +526,7 @@ fn joined(list: &[Value], more: &[Value]) -> Result<Value, String> {
     }
 }
 
-/// A list or a table in which one place has another value.
+/// Replaces one entry of a list or a table. A list that is too short is padded with `none`.
 fn put(whole: Value, at: &Value, value: Value) -> Result<Value, String> {
     match (whole, at) {
         (Value::List(mut list), Value::Number(at)) => {
@@ -550,7 +555,7 @@ fn put(whole: Value, at: &Value, value: Value) -> Result<Value, String> {
     }
 }
 
-/// The position of an actor in a table that begins with `first`.
+/// Returns the index of an actor in a table that begins with the actor `first`.
 fn place_of(first: ActorId, actor: ActorId) -> Option<usize> {
     actor.0.checked_sub(first.0).map(usize::from)
 }
@@ -561,7 +566,7 @@ fn too_long() -> String {
 
 const TOO_LARGE: &str = "a number is too large";
 
-/// What is left after [`divided`]: it has the sign of `b`, so `-1 mod 3` is `2`.
+/// Returns the remainder of [`floor_div`]: it has the sign of `b`, so `-1 mod 3` is `2`.
 fn remainder(a: i32, b: i32) -> i32 {
     let rest = a.wrapping_rem(b);
     if rest != 0 && (rest < 0) != (b < 0) {

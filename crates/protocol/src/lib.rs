@@ -1,9 +1,9 @@
-//! Turns pseudocode into a program, and a program's rules into the actions of an actor.
+//! Compiles the source of a protocol into a program, and evaluates the program's rules.
 //!
-//! The language is described in `LANGUAGE.md` in this package. A text goes through four steps:
-//! [`outline`] finds lines and the lines indented below them, [`parse`] reads each line,
-//! [`analysis`] resolves names and types, and [`evaluate`] runs the result. This module contains
-//! nothing about worlds, time or pictures.
+//! The language is described in `LANGUAGE.md` in this package. [`outline`] tokenizes the lines and
+//! groups them by indentation, [`parse`] builds the AST, [`analysis`] resolves names, checks types
+//! and lowers the AST to a [`Program`], and [`evaluate`] runs its rules. This package knows nothing
+//! about worlds, time or pictures.
 
 pub mod ablation;
 pub mod analysis;
@@ -36,11 +36,11 @@ pub const LANGUAGE: &str = include_str!("../LANGUAGE.md");
 /// The maximum size of a protocol in bytes.
 const BYTES_MAX: usize = 100_000;
 
-/// Reads a protocol.
+/// Parses and checks a protocol.
 ///
 /// # Errors
 ///
-/// All mistakes in it.
+/// All syntax errors or, if there are none, all other errors.
 pub fn read(source: &Arc<Source>) -> Result<Program, Diagnostics> {
     if source.text.len() > BYTES_MAX {
         let message = format!("this protocol has {} bytes", source.text.len());
@@ -50,11 +50,11 @@ pub fn read(source: &Arc<Source>) -> Result<Program, Diagnostics> {
         ]);
     }
 
-    // If a line cannot be read, nothing else is checked: the line may declare a name.
+    // After a syntax error, nothing else is checked: the broken line may declare a name.
     analysis::check(source, &Arc::new(parse::parse(source)?))
 }
 
-/// What the names in a protocol stand for, as far as it can be read, in the order of the text.
+/// Resolves the names in a protocol, in source order. Lines with syntax errors are skipped.
 pub fn names(source: &Arc<Source>) -> Vec<Use> {
     if source.text.len() > BYTES_MAX {
         return Vec::new();
@@ -62,7 +62,7 @@ pub fn names(source: &Arc<Source>) -> Vec<Use> {
     analysis::uses(source, &Arc::new(parse::readable(source).0))
 }
 
-/// The texts for readers in a protocol, each with its place between the quotation marks.
+/// Returns the string literals of a protocol, each with its range between the quotes.
 pub fn texts(source: &Source) -> Vec<(Range<usize>, String)> {
     let mut texts = Vec::new();
     let mut start = 0;
@@ -79,12 +79,13 @@ pub fn texts(source: &Source) -> Vec<(Range<usize>, String)> {
     texts
 }
 
-/// A text as a protocol can have it: on one line, and without straight quotation marks.
+/// Makes a text fit for a string literal. The language has no escapes, so quotes and line breaks
+/// are replaced.
 pub fn as_text(text: &str) -> String {
     text.replace('"', "”").replace('\n', " ")
 }
 
-/// The protocol with other texts for its readers: `other` says what to show instead of each one.
+/// Returns the source with the content of each string literal replaced by the result of `replace`.
 pub fn with_texts(source: &Source, other: impl Fn(&str) -> String) -> Arc<Source> {
     let mut text = String::new();
     let mut at = 0;
@@ -99,11 +100,11 @@ pub fn with_texts(source: &Source, other: impl Fn(&str) -> String) -> Arc<Source
     Source::new(source.path.as_str(), text)
 }
 
-/// Reads conditions from another file, in the language of this protocol: each becomes a claim.
+/// Compiles conditions from another file against this protocol. Each becomes a claim.
 ///
 /// # Errors
 ///
-/// All mistakes in them, at their places.
+/// All errors in the conditions, with spans in their own file.
 pub fn conditions(
     program: &Program,
     conditions: &[(&str, Place)],
@@ -112,7 +113,8 @@ pub fn conditions(
         return Ok(Vec::new());
     }
 
-    // Their names can be resolved only together with the protocol.
+    // Their names can be resolved only together with the protocol, so each is appended to its
+    // source as a goal.
     let mut text = format!("{}\n", program.source.text);
     let mut starts = Vec::new();
     for (nth, (condition, _)) in conditions.iter().enumerate() {
@@ -140,6 +142,7 @@ pub fn conditions(
             continue;
         }
 
+        // Move the span from the extended source back to the condition that it came from.
         let nth = starts
             .iter()
             .rposition(|start| *start <= range.start)
@@ -168,7 +171,7 @@ pub fn conditions(
     Err(own)
 }
 
-/// The beginning of a name that no claim of the protocol has.
+/// Returns a prefix that the name of no claim begins with.
 fn unused_name(program: &Program) -> String {
     let mut name = "told".to_string();
     let is_used = |name: &str| program.claims.iter().any(|it| it.name.starts_with(name));
@@ -179,8 +182,8 @@ fn unused_name(program: &Program) -> String {
     name
 }
 
-/// The place of a part of a condition, if its file contains the condition literally; otherwise the
-/// place of the whole condition.
+/// Returns the span of a part of a condition if its file contains the condition literally, and
+/// otherwise the span of the whole condition.
 fn inside(text: &str, place: &Place, part: Range<usize>) -> Place {
     let written = &place.source.text[place.range.clone()];
     match written.find(text).filter(|_| part.end <= text.len()) {

@@ -7,8 +7,8 @@
 use crate::program::{BinaryFunction, Expr, Instruction, Program, Statement};
 use crate::visit;
 
-/// Whether a statement is a loop over a set whose result may depend on the order of the members.
-/// The order of numbers, `1 to 3`, does not depend on which actor is which.
+/// Returns whether a statement is a loop over a set whose result may depend on the order of the
+/// members. The order of numbers, `1 to 3`, does not depend on which actor is which.
 pub fn matters(program: &Program, statement: &Statement) -> bool {
     let Instruction::For(member, _, domain, block) = &statement.does else {
         return false;
@@ -17,7 +17,7 @@ pub fn matters(program: &Program, statement: &Statement) -> bool {
     !is_own && !domain.is_range()
 }
 
-/// Whether no two members send on the same channel, if channels keep order.
+/// Returns whether no two iterations send on the same channel, or channels keep no order anyway.
 fn has_own_channel(program: &Program, member: u8, block: &[Statement]) -> bool {
     let mut is_own = true;
     visit::sends(block, &mut |_, _, to| is_own &= *to == Expr::Local(member));
@@ -25,9 +25,9 @@ fn has_own_channel(program: &Program, member: u8, block: &[Statement]) -> bool {
     is_own || !program.keeps_order()
 }
 
-/// Whether each member only sends, changes its own place in a table, or becomes a member of a set,
-/// and no member reads what another has changed: then each does the same as if it were first.
-/// Everything else counts as dependent on the order, even if every member sets a register to the
+/// Returns whether each iteration only sends, changes its member's entry in a table, or adds to a
+/// set, and none reads what another has changed: then each does the same as if it were first.
+/// Everything else counts as dependent on the order, even if every iteration sets a register to the
 /// same value.
 pub fn is_each_its_own(member: u8, block: &[Statement]) -> bool {
     let mut changed = Vec::new();
@@ -67,8 +67,8 @@ pub fn is_each_its_own(member: u8, block: &[Statement]) -> bool {
     is_own
 }
 
-/// Whether an expression reads something that `is_changed`, other than the member's own place in a
-/// table.
+/// Returns whether an expression reads something that `is_changed`, other than the current member's
+/// entry in a table.
 fn reads(expr: &Expr, member: u8, is_changed: &dyn Fn(&Expr) -> bool) -> bool {
     match expr {
         Expr::BinaryFunction(BinaryFunction::Item, whole, at)
@@ -89,12 +89,12 @@ mod tests {
     use crate::{order, read};
     use diagnostic::Source;
 
-    /// Whether the order matters for a loop over `seen` with these lines.
+    /// Returns whether the order matters for a loop over `seen` with these lines.
     fn of(lines: &str) -> bool {
         beside("", lines)
     }
 
-    /// The same with an additional line at the margin.
+    /// Does the same for a protocol with an additional top-level line.
     fn beside(line: &str, lines: &str) -> bool {
         let lines: String = lines
             .lines()

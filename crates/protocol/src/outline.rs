@@ -1,4 +1,4 @@
-//! Turns the text of a protocol into an outline: lines of tokens, each with the lines indented
+//! Turns the source of a protocol into an outline: lines of tokens, each with the lines indented
 //! below it.
 
 use crate::token::{Lexeme, Token, tell, tokens};
@@ -29,7 +29,7 @@ struct Line {
     node: Node,
 }
 
-/// Reads the outline of what begins at this byte.
+/// Parses the outline of the source from the byte offset `start` on.
 pub fn outline(reader: &Reader, start: usize) -> Vec<Node> {
     let mut lines = lines(reader, start).into_iter().peekable();
     let mut nodes = Vec::new();
@@ -49,7 +49,7 @@ pub fn outline(reader: &Reader, start: usize) -> Vec<Node> {
     nodes
 }
 
-/// The lines that are indented deeper than `indent`, as an outline.
+/// Takes the lines that are indented deeper than `indent`, and returns them as an outline.
 fn under(
     reader: &Reader,
     lines: &mut std::iter::Peekable<std::vec::IntoIter<Line>>,
@@ -85,8 +85,8 @@ fn under(
     nodes
 }
 
-/// Reads the lines. Returns none if some are indented with tabs and others with spaces: then the
-/// outline is unclear until the tabs, which are reported, are gone.
+/// Tokenizes the lines. Returns none if some are indented with tabs and others with spaces: then
+/// the outline is unclear until the tabs, which are reported, are gone.
 fn lines(reader: &Reader, mut start: usize) -> Vec<Line> {
     let mut all = Vec::new();
     let mut tabs = Vec::new();
@@ -164,8 +164,8 @@ fn tell_tabs(reader: &Reader, tabs: &[Range<usize>]) {
     reader.report(mistake.label(label).help("use four spaces per level"));
 }
 
-/// The indentation of a line, in spaces. A tab is a mistake, but it counts as many spaces as its
-/// author sees, so that the lines around it can still be read.
+/// Returns the width of an indentation in spaces. A tab is an error, but it advances to the next
+/// multiple of four, as in an editor, so that the lines around it can still be parsed.
 fn width(before: &str) -> usize {
     before.chars().fold(0, |width, letter| {
         if letter == '\t' {

@@ -1,10 +1,10 @@
-//! A checked protocol: every name is a position, and every type fits.
+//! A checked protocol: every name is resolved to an index, and all types are consistent.
 //!
 //! This is what runs: the build evaluates it, searches use it, and the page receives it as JSON.
 //!
-//! The results of searches are stored under a key that contains the same JSON, without the texts
-//! that [`crate::ablation::without_texts`] removes. So both get every new field, unless
-//! it is skipped here.
+//! Search results are cached under a key that contains the same JSON, without the texts that
+//! [`crate::ablation::without_texts`] removes. So the names of fields and variants are a stored
+//! format, and a new field changes every key unless it is skipped while it has its default.
 
 use crate::claim::{ClaimKind, DecidedBy, Never};
 use crate::tree::{Each, Operator, Runs, Tree};
@@ -20,18 +20,18 @@ pub use crate::builtin::{BinaryFunction, Function};
 /// A whole protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Program {
-    /// The text that it was read from.
+    /// The source that it was compiled from.
     #[serde(skip)]
     pub source: Arc<Source>,
-    /// The same as a tree, to which the conditions of scenes are added.
+    /// Its AST, to which the conditions of scenes are added.
     #[serde(skip)]
     pub tree: Arc<Tree>,
-    /// How its sentences join two things: `{first} and {last}`.
+    /// The template with which sentences join two things: `{first} and {last}`.
     #[serde(skip)]
     pub and: String,
     /// All words that registers hold.
     pub words: Vec<String>,
-    /// The same for readers, if the deck is in another language than the protocol. Otherwise empty.
+    /// Their translations, if the deck is in another language than the protocol. Otherwise empty.
     #[serde(skip)]
     pub translated_words: Vec<String>,
     /// The roles, in the order written.
@@ -40,16 +40,16 @@ pub struct Program {
     pub records: Vec<Record>,
     /// The names of the messages.
     pub messages: Vec<String>,
-    /// What the first rule for each message calls the values that it carries.
+    /// For each message, the names that its first rule gives to its values.
     #[serde(skip)]
     pub carried: Vec<Vec<String>>,
-    /// The message that tells an actor of a crash, if there is a rule `on crash of p`. An actor
+    /// The message that notifies an actor of a crash, if there is a rule `on crash of p`. An actor
     /// gets it from itself, because a failure detector is a part of each actor.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub crash: Option<MessageId>,
     /// Named numbers, which a search can set to other values.
     pub limits: Vec<(String, i32)>,
-    /// What it claims about its runs, in the order written.
+    /// Its claims, in source order.
     #[serde(flatten, serialize_with = "by_check")]
     pub claims: Vec<Claim>,
     /// The role and the register that say how a run ended.
@@ -57,8 +57,8 @@ pub struct Program {
     /// Whether this register may hold actors, so that their names are part of search results.
     #[serde(skip)]
     pub outcome_has_names: bool,
-    /// The place of the line `channels keep order`, if there is one: then messages from one actor
-    /// to another arrive in the order in which they were sent.
+    /// The span of the line `channels keep order`, if there is one: then messages from one actor to
+    /// another arrive in the order in which they were sent.
     #[serde(serialize_with = "is_there")]
     pub order: Option<Place>,
     /// The label of that line.
@@ -74,7 +74,7 @@ pub struct Program {
     /// The labels, without `@`. A label may belong to several lines.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub labels: Vec<String>,
-    /// Those of lines that are `off`: only some scenes have these lines.
+    /// The labels of lines that are `off`: only some scenes have these lines.
     #[serde(skip)]
     pub off: Vec<LabelId>,
 }
@@ -88,17 +88,17 @@ pub struct Record {
     pub fields: Vec<String>,
 }
 
-/// The position of a role among those of a program.
+/// The index of a role in a program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct RoleId(pub u8);
 
-/// The position of a message among those of a program.
+/// The index of a message in a program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct MessageId(pub u8);
 
-/// The position of a register among those of its role.
+/// The index of a register in its role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct RegisterId(pub u8);
@@ -109,7 +109,8 @@ impl IndexMut<RegisterId> for Vec<Value> {
     }
 }
 
-/// Lets a position look up the things that it is about, and nothing else.
+/// Implements `Index` for pairs of an ID and a collection, so that an ID cannot index anything
+/// else.
 macro_rules! index {
     ($($position:ty => $all:ty: $one:ty),+ $(,)?) => {$(
         impl std::ops::Index<$position> for $all {
@@ -133,7 +134,7 @@ index! {
     ClaimId => Vec<Claim>: Claim,
 }
 
-/// The position of a label among those of a program.
+/// The index of a label in a program.
 pub type LabelId = u8;
 
 /// The registers and rules that the actors of a role have in common.
@@ -143,7 +144,7 @@ pub struct Role {
     pub name: String,
     /// Its name in the plural.
     pub plural: String,
-    /// What readers see instead of these names.
+    /// The display names that the deck gives to it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub called: Option<RoleName>,
     /// Whether its actors are outside the service, so that they neither crash nor are isolated.
@@ -161,13 +162,13 @@ pub struct RoleName {
     pub one: String,
     /// The name of several.
     pub many: String,
-    /// The names of single actors, in their order, for as many as have one.
+    /// The names of individual actors, in order. Later actors may have none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub names: Vec<String>,
 }
 
 impl RoleName {
-    /// The name of the actor with this number, if it has one of its own.
+    /// Returns the name of the actor with this number, counted from 1, if it has one of its own.
     pub fn of(&self, number: u8) -> Option<&str> {
         self.names
             .get(usize::from(number).checked_sub(1)?)
@@ -175,12 +176,12 @@ impl RoleName {
     }
 }
 
-/// Something that an actor remembers.
+/// A state variable of an actor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Register {
     /// Its name.
     pub name: String,
-    /// Its first value.
+    /// Its initial value.
     pub first: Expr,
     /// Whether it survives a restart.
     pub durable: bool,
@@ -209,10 +210,9 @@ pub struct RegisterText {
 /// A rule: its trigger, its guards and its statements.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Rule {
-    /// What makes it run.
+    /// The event that runs it.
     pub trigger: Trigger,
-    /// The names of its locals in the text: the values of the message, and the sender if it has a
-    /// name.
+    /// The source names of its locals: the values of the message, and the sender if it is named.
     #[serde(skip)]
     pub locals: Vec<String>,
     /// The conditions that must all hold.
@@ -225,12 +225,12 @@ pub struct Rule {
     /// The label of the whole rule.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub label: Option<LabelId>,
-    /// The bytes of its first line.
+    /// The range of its first line.
     #[serde(skip)]
     pub range: Range<usize>,
 }
 
-/// What makes a rule run.
+/// The event that runs a rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Trigger {
     /// A message arrives. Its values are the first locals of the rule, followed by its sender.
@@ -242,7 +242,7 @@ pub enum Trigger {
         /// Whether it waits until its receiver acts.
         queued: bool,
     },
-    /// The guards hold.
+    /// The actor acts on its own while the guards hold.
     Action {
         /// Its name.
         name: String,
@@ -250,15 +250,16 @@ pub enum Trigger {
         by_hand: bool,
         /// The shortest and the longest wait.
         after: Option<[Duration; 2]>,
-        /// Whether it happens in the end even if it is possible only again and again.
+        /// Whether it is strongly fair: it happens in the end even if it is enabled only
+        /// intermittently.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         fairly: bool,
         /// If it has a parameter, which is its first local: the set or list from which that is
         /// chosen.
         #[serde(skip_serializing_if = "Option::is_none")]
         choices: Option<Expr>,
-        /// If it only chooses the first value of a register, `vote = any of yes or no`: that
-        /// register. It is not a step of the protocol, and possible only before its actor does
+        /// The register whose initial value it chooses, as in `vote = any of yes or no`. Such an
+        /// action is not a step of the protocol, and is possible only before its actor does
         /// anything.
         #[serde(skip_serializing_if = "Option::is_none")]
         begins: Option<RegisterId>,
@@ -267,7 +268,7 @@ pub enum Trigger {
     Restart,
 }
 
-/// A time.
+/// A length of time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 pub enum Duration {
@@ -275,13 +276,13 @@ pub enum Duration {
     Ms(u32),
     /// As many milliseconds as a limit says.
     Limit {
-        /// Its position among the limits.
+        /// The index of the limit.
         limit: u8,
     },
 }
 
 impl Duration {
-    /// The time in milliseconds, given the values of all limits. It is never 0.
+    /// Returns the duration in milliseconds, given the values of all limits. It is never 0.
     pub fn ms(self, limits: &[i32]) -> u32 {
         match self {
             Duration::Ms(ms) => ms,
@@ -293,7 +294,7 @@ impl Duration {
 /// A condition of a rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Guard {
-    /// What must hold.
+    /// The condition that must hold.
     pub condition: Expr,
     /// Its label.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -303,10 +304,10 @@ pub struct Guard {
     pub range: Range<usize>,
 }
 
-/// One thing that a rule does.
+/// A statement in the body of a rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Statement {
-    /// What it does.
+    /// Its operation.
     pub does: Instruction,
     /// The label of the statement and of the lines below it.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -332,10 +333,10 @@ pub enum Instruction {
     ),
     /// Runs one of two blocks.
     If(Expr, Vec<Statement>, Vec<Statement>),
-    /// Runs a block for each member of a set or a list, in order: the member's position among the
-    /// locals, and its name in the text.
+    /// Runs a block for each member of a set or a list, in order. The fields are the index of the
+    /// loop variable among the locals, its name, the set or list, and the block.
     For(u8, #[serde(skip)] String, Expr, Vec<Statement>),
-    /// Starts the wait for an action again, given by its position among the rules.
+    /// Restarts the timer of the action with this index among the rules.
     Reset(u8),
     /// The sentence that describes what happens.
     Say(Vec<TextPart>),
@@ -344,9 +345,9 @@ pub enum Instruction {
 /// A part of a text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum TextPart {
-    /// Words.
+    /// Literal text.
     Words(String),
-    /// A value.
+    /// An interpolated value.
     Value(Expr),
 }
 
@@ -371,16 +372,15 @@ pub enum Expr {
     BinaryFunction(BinaryFunction, Box<Expr>, Box<Expr>),
     /// The first of two values if a condition holds, otherwise the second.
     Conditional(Box<Expr>, Box<Expr>, Box<Expr>),
-    /// A record with these values; the first number is its position among the records of the
-    /// program.
+    /// A record: the index of its type in the program, and its values.
     Record(u8, Vec<Expr>),
-    /// A field of a record: the record, its position among those of the program, and the position
-    /// of the field. A field of `none` is `none`.
+    /// A field of a record: the record, the index of its type, and the index of the field. A field
+    /// of `none` is `none`.
     Field(Box<Expr>, u8, u8),
-    /// A table with a place for each actor of a role, all with this value.
+    /// A table with an entry for each actor of a role, all with this value.
     Table(RoleId, Box<Expr>),
-    /// A table or a list in which one place has another value. A list that is too short is
-    /// extended.
+    /// A copy of a table or a list in which the entry at a key has another value. A list that is
+    /// too short is padded with `none`.
     Put(Box<Expr>, Box<Expr>, Box<Expr>),
     /// The actor of a role with this number.
     Actor(RoleId, Box<Expr>),
@@ -394,44 +394,45 @@ pub enum Expr {
     RegisterOf(Box<Expr>, RoleId, RegisterId),
     /// The messages of this name that are under way, as a list of records; only in claims.
     UnderWay(MessageId),
-    /// What such a record holds: a value that the message carries, or after these its sender and
-    /// its receiver.
+    /// A field of such a record: a value of the message or, after these, its sender and its
+    /// receiver.
     Carried(Box<Expr>, MessageId, u8),
-    /// A quantifier, count or sum over a set or a list: the position of the first local, the names
-    /// of the locals in the text, the set, and the body.
+    /// A quantifier, count or sum over a set or a list: the index of the first local, the source
+    /// names of the locals, the set or list, and the body.
     Each(Each, u8, Vec<String>, Box<Expr>, Box<Expr>),
 }
 
 impl Function {
-    /// This function of a value.
+    /// Builds the expression that applies this function to an argument.
     pub fn of(self, value: Expr) -> Expr {
         Expr::Function(self, Box::new(value))
     }
 }
 
 impl BinaryFunction {
-    /// This function of two values.
+    /// Builds the expression that applies this function to two arguments.
     pub fn of(self, first: Expr, second: Expr) -> Expr {
         Expr::BinaryFunction(self, Box::new(first), Box::new(second))
     }
 }
 
-/// The position of a claim in a program.
+/// The index of a claim in a program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ClaimId(pub usize);
 
-/// Something that a protocol says about its runs.
+/// A property that a protocol claims of its runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Claim {
-    /// What it says about its condition.
+    /// Its kind.
     pub kind: ClaimKind,
     /// Its name or, if it is about a register, that register: `acceptor.highest`.
     pub name: String,
-    /// Whether what must eventually happen must then hold for ever.
+    /// Whether it is `eventually always`: the condition must hold for ever from some point on.
     pub lasts: bool,
     /// The line `when …`: it applies only to states in which this holds.
     pub when: Option<Condition>,
-    /// What holds, or may happen, or must happen; after `never`, the value that is watched.
+    /// The condition that holds, may happen or must happen; after `never`, the value that is
+    /// watched.
     pub condition: Condition,
     /// The register of each actor of a role, if it is about nothing else. Searches check this on
     /// the step of one actor, whatever the others do.
@@ -439,7 +440,7 @@ pub struct Claim {
     /// The sentence for a run that breaks or reaches it, with the names of the actors involved;
     /// empty if it has none.
     pub say: Vec<TextPart>,
-    /// The place of its name.
+    /// The span of its name.
     pub place: Place,
 }
 
@@ -485,13 +486,13 @@ pub struct Search {
     /// The maximum number of messages that are under way from one actor to another, if it is given.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub per_channel: Option<u16>,
-    /// Its place in the source.
+    /// Its span in the source.
     #[serde(skip)]
     pub place: Place,
 }
 
 impl Program {
-    /// The position of a claim in its list of the JSON.
+    /// Returns the index of a claim within the JSON list for its kind.
     pub fn place_in_json(&self, id: ClaimId) -> usize {
         let own = list_in_json(&self.claims[id].kind);
         self.claims[..id.0]
@@ -501,7 +502,7 @@ impl Program {
     }
 }
 
-/// The position of a list among those of [`ClaimLists`].
+/// Returns the index of the field of [`ClaimLists`] that holds claims of this kind.
 fn list_in_json(kind: &ClaimKind) -> u8 {
     match kind {
         ClaimKind::Invariant | ClaimKind::Goal | ClaimKind::Judge { .. } => 0,
@@ -511,9 +512,8 @@ fn list_in_json(kind: &ClaimKind) -> u8 {
     }
 }
 
-/// How the JSON of a program writes its claims: in one list for each way of checking them. Results
-/// of searches are stored under the hash of all of them, so an old result is found only if old
-/// claims are still written in the same way.
+/// The claims of a program as they are serialized: one list for each way of checking them. Search
+/// results are cached under a hash of this JSON, so its shape must not change.
 #[derive(Default, Serialize)]
 struct ClaimLists<'a> {
     claims: Vec<ClaimJson<'a>>,
@@ -536,6 +536,8 @@ struct ClaimJson<'a> {
 enum KindJson {
     Invariant,
     Goal,
+    // Serializes as `"Judge": []`. The texts of a judge cannot change the result of a search, so
+    // they stay out of the key.
     Judge([(); 0]),
 }
 
@@ -583,6 +585,7 @@ impl Claim {
     }
 }
 
+/// Serializes claims as [`ClaimLists`].
 fn by_check<S: Serializer>(claims: &[Claim], to: S) -> Result<S::Ok, S::Error> {
     let mut lists = ClaimLists::default();
 
@@ -625,17 +628,18 @@ fn by_check<S: Serializer>(claims: &[Claim], to: S) -> Result<S::Ok, S::Error> {
     lists.serialize(to)
 }
 
+/// Serializes only whether there is a span, so that moving a line does not invalidate the cache.
 fn is_there<S: Serializer>(place: &Option<Place>, to: S) -> Result<S::Ok, S::Error> {
     to.serialize_bool(place.is_some())
 }
 
 impl Claim {
-    /// Whether it must hold in every state.
+    /// Returns whether it must hold in every state.
     pub fn is_invariant(&self) -> bool {
         self.kind == ClaimKind::Invariant
     }
 
-    /// What never happens to its value, if it is about steps.
+    /// Returns the change that it forbids, if it is a `never` claim.
     pub fn never(&self) -> Option<Never> {
         if let ClaimKind::Never(never) = self.kind {
             Some(never)
@@ -644,25 +648,27 @@ impl Claim {
         }
     }
 
-    /// Whether it says what never happens to a value, and not to a single register.
+    /// Returns whether it is a `never` claim about a computed value, and not about a single
+    /// register.
     pub fn is_followed(&self) -> bool {
         self.never().is_some() && self.register.is_none()
     }
 
-    /// Everything that is evaluated for it.
+    /// Returns the `when` condition, if there is one, and then the main condition.
     pub fn conditions(&self) -> impl Iterator<Item = &Condition> {
         self.when.iter().chain([&self.condition])
     }
 }
 
 impl Register {
-    /// Its name in the picture. `None` if the picture does not show it.
+    /// Returns its label in the picture, or `None` if the picture does not show it.
     pub fn in_picture(&self) -> Option<&str> {
         let RegisterText { name, .. } = self.shown.as_ref()?;
         Some(if name.is_empty() { &self.name } else { name })
     }
 
-    /// Its name for readers: the one in the picture, if its plain value stands behind that.
+    /// Returns its name for readers: the label in the picture if that labels the plain value, and
+    /// otherwise its name in the source.
     pub fn called(&self) -> &str {
         let shown = self
             .shown
@@ -673,31 +679,31 @@ impl Register {
 }
 
 impl Role {
-    /// The name that readers see, in the singular.
+    /// Returns the name that readers see, in the singular.
     pub fn one(&self) -> &str {
         self.called
             .as_ref()
             .map_or(&self.name, |called| &called.one)
     }
 
-    /// The name that readers see, in the plural.
+    /// Returns the name that readers see, in the plural.
     pub fn many(&self) -> &str {
         self.called
             .as_ref()
             .map_or(&self.plural, |called| &called.many)
     }
 
-    /// Whether its actors look at the registers of others.
+    /// Returns whether its actors read the registers of others.
     pub fn looks(&self) -> bool {
         self.rules.iter().any(|rule| rule.looks)
     }
 
-    /// Whether its actors do something when they are clicked.
+    /// Returns whether its actors do something when they are clicked.
     pub fn acts_by_hand(&self) -> bool {
         self.rules.iter().any(Rule::is_by_hand)
     }
 
-    /// Whether somebody who clicks an actor may have to choose what it does.
+    /// Returns whether a reader who clicks an actor may have to choose an action or a parameter.
     pub fn has_choices(&self) -> bool {
         let by_hand = self.rules.iter().filter(|rule| rule.is_by_hand()).count();
         by_hand > 1 || self.rules.iter().any(|rule| rule.choices().is_some())
@@ -705,7 +711,7 @@ impl Role {
 }
 
 impl Rule {
-    /// Whether it is an action that happens when its actor is clicked.
+    /// Returns whether it is an action that happens when its actor is clicked.
     pub fn is_by_hand(&self) -> bool {
         matches!(
             self.trigger,
@@ -719,23 +725,23 @@ impl Rule {
 }
 
 impl Program {
-    /// The position of the role with this name.
+    /// Returns the role with this name.
     pub fn role(&self, name: &str) -> Option<RoleId> {
         self.role_ids().find(|role| self.roles[*role].name == name)
     }
 
-    /// The positions of all roles.
+    /// Returns the IDs of all roles.
     pub fn role_ids(&self) -> impl Iterator<Item = RoleId> + use<> {
         (0..).take(self.roles.len()).map(RoleId)
     }
 
-    /// The position of the label with this name.
+    /// Returns the label with this name.
     pub fn label(&self, name: &str) -> Option<LabelId> {
         let at = self.labels.iter().position(|label| label == name)?;
         u8::try_from(at).ok()
     }
 
-    /// The claims, each with its position.
+    /// Returns the claims with their IDs.
     pub fn numbered_claims(&self) -> impl Iterator<Item = (ClaimId, &Claim)> + Clone {
         self.claims
             .iter()
@@ -743,32 +749,33 @@ impl Program {
             .map(|(nth, claim)| (ClaimId(nth), claim))
     }
 
-    /// The claims of this kind, each with its position.
+    /// Returns the claims of this kind with their IDs.
     pub fn claims_of(&self, kind: &ClaimKind) -> impl Iterator<Item = (ClaimId, &Claim)> {
         self.numbered_claims()
             .filter(move |(_, claim)| claim.kind == *kind)
     }
 
-    /// Whether it makes a claim of this kind.
+    /// Returns whether it has a claim of this kind.
     pub fn has(&self, kind: &ClaimKind) -> bool {
         self.claims_of(kind).next().is_some()
     }
 
-    /// The claims that searches evaluate: all except those that only the picture shows, and those
-    /// about a single register.
+    /// Returns the claims that searches evaluate: all except those that only the picture shows, and
+    /// those about a single register.
     pub fn searched_claims(&self) -> impl Iterator<Item = &Claim> {
         self.claims.iter().filter(|claim| {
             claim.kind.decided_by() != DecidedBy::Nothing && claim.register.is_none()
         })
     }
 
-    /// Whether messages from one actor to another arrive in the order in which they were sent.
+    /// Returns whether messages from one actor to another arrive in the order in which they were
+    /// sent.
     pub fn keeps_order(&self) -> bool {
         self.order.is_some()
     }
 
-    /// Why no message arrives twice, if that is so, and what an author could remove to change it.
-    /// For the same reason, a loss makes a difference, so it must be asked for.
+    /// Returns why messages cannot be duplicated, if that is so, and what an author could remove to
+    /// allow it. For the same reason, a loss makes a difference, so it must be asked for.
     pub fn arrives_once(&self) -> Option<(&'static str, &'static str)> {
         if self.keeps_order() {
             Some(("channels keep order", "`channels keep order`"))
@@ -781,23 +788,23 @@ impl Program {
         }
     }
 
-    /// The rules of all roles.
+    /// Returns the rules of all roles.
     pub fn rules(&self) -> impl Iterator<Item = &Rule> + Clone {
         self.roles.iter().flat_map(|role| &role.rules)
     }
 
-    /// Whether a search counts actions by hand.
+    /// Returns whether any search limits the number of clicks.
     pub fn counts_clicks(&self) -> bool {
         self.searches.iter().any(|search| search.clicks.is_some())
     }
 
-    /// Whether an actor that has crashed stays down in a search, as where textbooks assume a
-    /// perfect failure detector: no rule says what happens when it restarts.
+    /// Returns whether a crashed actor stays down in a search, as where textbooks assume a perfect
+    /// failure detector: there is a rule `on crash of`, but none for a restart.
     pub fn stays_down(&self) -> bool {
         self.crash.is_some() && !self.rules().any(|rule| rule.trigger == Trigger::Restart)
     }
 
-    /// The claim with this name.
+    /// Returns the claim with this name.
     pub fn claim(&self, name: &str) -> Option<ClaimId> {
         self.claims
             .iter()

@@ -1,11 +1,11 @@
-//! Turns values into text for pictures and sentences.
+//! Formats values as text for pictures and sentences.
 
 use crate::cluster::Cluster;
 use crate::frame::Frame;
 use crate::program::{Program, RegisterId, RoleId, TextPart};
 use crate::value::{ActorId, Value, members};
 
-/// The name of an actor for readers: `acceptor 2`, `Käufer 2` or `Alice`.
+/// Returns the name of an actor for readers: `acceptor 2`, `Käufer 2` or `Alice`.
 pub fn actor(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
     if let Some(name) = own_name(program, cluster, actor) {
         return name.to_string();
@@ -19,7 +19,7 @@ pub fn actor(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
     }
 }
 
-/// The same in a diagram: `A2`, `K2` or `A`.
+/// Returns the short name of an actor in a diagram: `A2`, `K2` or `A`.
 pub fn initial(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
     if let Some(name) = own_name(program, cluster, actor) {
         return first_letter(name);
@@ -33,31 +33,31 @@ pub fn initial(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
     }
 }
 
-/// The name that a deck gives to this actor alone.
+/// Returns the name that a deck gives to this actor alone.
 fn own_name<'p>(program: &'p Program, cluster: &Cluster, actor: ActorId) -> Option<&'p str> {
     let called = program.roles[cluster.role(actor)].called.as_ref()?;
     called.of(cluster.number(actor))
 }
 
-/// Whether the name of an actor has a number. If the deck gives a name to its role, as in `Alice`,
-/// and the role has no other actor, the name is enough.
+/// Returns whether the name of an actor includes its number. If the deck gives a name to its role,
+/// as in `Alice`, and the role has no other actor, the name is enough.
 fn has_number(program: &Program, cluster: &Cluster, actor: ActorId) -> bool {
     let role = cluster.role(actor);
     program.roles[role].called.is_none() || cluster.of(role).count() > 1
 }
 
-/// The first letter of a name, as a capital.
+/// Returns the first letter of a name in upper case.
 pub fn first_letter(name: &str) -> String {
     name.chars().take(1).flat_map(char::to_uppercase).collect()
 }
 
-/// The name of an actor as authors write it: `buyer 2`.
+/// Returns the name of an actor as authors write it: `buyer 2`.
 pub fn written(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
     let role = &program.roles[cluster.role(actor)].name;
     format!("{role} {}", cluster.number(actor))
 }
 
-/// A value as people read it.
+/// Formats a value for readers, in the language of the deck.
 pub fn value(program: &Program, cluster: &Cluster, value: &Value) -> String {
     let translated = &program.translated_words;
     let words = if translated.is_empty() {
@@ -68,7 +68,7 @@ pub fn value(program: &Program, cluster: &Cluster, value: &Value) -> String {
     value_in(words, program, cluster, value)
 }
 
-/// The same in the language of the protocol.
+/// Formats a value for readers, in the language of the protocol.
 pub fn untranslated(program: &Program, cluster: &Cluster, value: &Value) -> String {
     value_in(&program.words, program, cluster, value)
 }
@@ -80,7 +80,7 @@ fn value_in(words: &[String], program: &Program, cluster: &Cluster, value: &Valu
         Value::Number(number) => minus(&number.to_string()),
         Value::Word(word) => words[usize::from(*word)].replace('_', " "),
         Value::Actor(who) => actor(program, cluster, *who),
-        // A set may hold things as well as people.
+        // Not "nobody": actors may stand for things as well as people.
         Value::Set(0) => "none".to_string(),
 
         Value::Set(set) => {
@@ -100,8 +100,8 @@ fn value_in(words: &[String], program: &Program, cluster: &Cluster, value: &Valu
     }
 }
 
-/// The parameter of an action as authors write it. What an actor tells each receiver is written one
-/// by one: `general 2: attack, general 3: retreat`.
+/// Formats the parameter of an action as authors write it. A table of values for the receivers is
+/// written entry by entry: `general 2: attack, general 3: retreat`.
 pub fn parameter(program: &Program, cluster: &Cluster, value: &Value) -> String {
     match value {
         Value::Actor(actor) => written(program, cluster, *actor),
@@ -123,8 +123,8 @@ pub fn parameter(program: &Program, cluster: &Cluster, value: &Value) -> String 
     }
 }
 
-/// A value in a sentence. Actors of one role share its name, `acceptors 1 and 3`, and in a list a
-/// dash stands for `none`.
+/// Formats a value for a sentence. Actors of one role share its name, `acceptors 1 and 3`, and in a
+/// list a dash stands for `none`.
 fn spoken(program: &Program, cluster: &Cluster, value: &Value) -> String {
     let dashed = |value: &Value| match value {
         Value::None => "–".to_string(),
@@ -150,7 +150,7 @@ fn spoken(program: &Program, cluster: &Cluster, value: &Value) -> String {
     }
 }
 
-/// The actors, role by role: `proposer 1 and acceptors 1 and 3`.
+/// Lists actors role by role: `proposer 1 and acceptors 1 and 3`.
 fn actors(program: &Program, cluster: &Cluster, all: &[ActorId]) -> String {
     let roles = program
         .role_ids()
@@ -159,7 +159,7 @@ fn actors(program: &Program, cluster: &Cluster, all: &[ActorId]) -> String {
     joined(program, roles)
 }
 
-/// Those of the actors that have this role, if any: `acceptors 1 and 3`.
+/// Lists those of the actors that have this role, if any: `acceptors 1 and 3`.
 fn of_role(program: &Program, cluster: &Cluster, all: &[ActorId], role: RoleId) -> Option<String> {
     let mut all = all.iter().filter(|it| cluster.role(**it) == role);
     let first = *all.next()?;
@@ -174,7 +174,7 @@ fn of_role(program: &Program, cluster: &Cluster, all: &[ActorId], role: RoleId) 
     Some(format!("{many} {}", joined(program, numbers)))
 }
 
-/// `1`, `1 and 2`, `1, 2 and 3`.
+/// Joins items as in a sentence: `1`, `1 and 2`, `1, 2 and 3`.
 fn joined(program: &Program, mut all: Vec<String>) -> String {
     let last = all.pop().unwrap_or_default();
     if all.is_empty() {
@@ -191,12 +191,13 @@ fn each(all: &[Value], between: &str, show: impl Fn(&Value) -> String) -> String
     all.iter().map(show).collect::<Vec<String>>().join(between)
 }
 
-/// A number with a minus sign that is visible from the back of a room.
+/// Replaces a hyphen by a minus sign, which is visible from the back of a room.
 pub fn minus(number: &str) -> String {
     number.replace('-', "−")
 }
 
-/// A value for tests and scripts: `none`, a number, or the numbers of actors, separated by commas.
+/// Formats a value for tests and scripts: `none`, a number, or the numbers of actors, separated by
+/// commas.
 pub fn raw(program: &Program, cluster: &Cluster, value: &Value) -> String {
     match value {
         Value::Number(number) => number.to_string(),
@@ -217,7 +218,7 @@ pub fn raw(program: &Program, cluster: &Cluster, value: &Value) -> String {
     }
 }
 
-/// A text as the picture shows it, with a dash for each `none`.
+/// Replaces each `none` in a comma-separated text by a dash, as the picture shows it.
 /// `web/player/simulation/evaluate.js` does the same.
 pub fn with_dashes(text: &str) -> String {
     if !text.contains("none") {
@@ -230,8 +231,7 @@ pub fn with_dashes(text: &str) -> String {
         .join(", ")
 }
 
-/// What the picture writes about a register of an actor that holds these `registers`. `None` if it
-/// does not show this register.
+/// Formats a register of an actor for the picture. Returns `None` if the picture does not show it.
 pub fn register(
     program: &Program,
     cluster: &Cluster,
@@ -258,8 +258,8 @@ pub fn register(
     Some(text.unwrap_or_else(|_| value(program, cluster, &Value::None)))
 }
 
-/// Says what a rule without a sentence has changed in the picture: `lamp 1: light 3.` Empty if it
-/// has changed nothing there.
+/// Describes what a rule without a sentence has changed in the picture: `lamp 1: light 3.` The text
+/// is empty if it has changed nothing there.
 pub fn changes(
     program: &Program,
     cluster: &Cluster,
@@ -298,7 +298,7 @@ pub fn changes(
 /// The text in a picture for a value that cannot be computed.
 pub const MISSING: &str = "—";
 
-/// A text with its values filled in, as far as they can be computed.
+/// Fills in the values of a text, with [`MISSING`] for each that cannot be evaluated.
 pub fn text_so_far(
     program: &Program,
     cluster: &Cluster,
@@ -312,7 +312,7 @@ pub fn text_so_far(
     parts.iter().map(one).collect()
 }
 
-/// A text with its values filled in.
+/// Fills in the values of a text.
 pub fn text(
     program: &Program,
     cluster: &Cluster,

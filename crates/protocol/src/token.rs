@@ -1,4 +1,4 @@
-//! Turns one line of a protocol into tokens with their places.
+//! Turns one line of a protocol into tokens with their ranges.
 
 use crate::foreign_syntax;
 use diagnostic::help::Help;
@@ -6,10 +6,10 @@ use diagnostic::reader::Reader;
 use diagnostic::{Diagnostic, Source};
 use std::ops::Range;
 
-/// The smallest parts of a line.
+/// A token of the language.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Token {
-    /// `acceptor`, `when`: small letters, digits and `_`.
+    /// `acceptor`, `when`: lower-case letters, digits and `_`. Keywords are names, too.
     Name(String),
     /// `1500`.
     Number(i32),
@@ -19,7 +19,7 @@ pub enum Token {
     Label(String),
     /// An operator or a bracket.
     Symbol(&'static str),
-    /// Anything else. [`tell`] reports it, so the parser does not report it again.
+    /// Anything else. [`report_lex_errors`] reports it, so the parser does not report it again.
     Mistaken(Mistaken),
 }
 
@@ -28,7 +28,7 @@ pub enum Token {
 pub struct Mistaken {
     message: String,
     help: Help,
-    /// Whether it is a habit from another language: this is reported once, however often it occurs.
+    /// Whether it is syntax from another language, which is reported once however often it occurs.
     is_habit: bool,
 }
 
@@ -47,7 +47,7 @@ const SYMBOLS: [&str; 19] = [
     ".",
 ];
 
-/// Reads the tokens of `range`, a line or a part of one.
+/// Tokenizes `range`, a line or a part of one, up to a comment.
 pub fn tokens(source: &Source, range: Range<usize>) -> Vec<Lexeme> {
     let mut all: Vec<Lexeme> = Vec::new();
     let mut at = range.start;
@@ -74,8 +74,7 @@ pub fn tokens(source: &Source, range: Range<usize>) -> Vec<Lexeme> {
     all
 }
 
-/// Reports everything in `all` that is not a token. `all` are the lexemes of a whole text or a part
-/// of it.
+/// Reports the invalid tokens of a whole source or a part of it.
 pub fn tell(reader: &Reader, all: &[Lexeme]) {
     let mut told: Vec<(&Mistaken, Range<usize>, usize)> = Vec::new();
     for lexeme in all {
@@ -105,8 +104,9 @@ pub fn tell(reader: &Reader, all: &[Lexeme]) {
     }
 }
 
-/// The token at the beginning of `rest`, and its length in bytes. `before` is the previous token.
+/// Returns the length in bytes of the token at the beginning of `rest`, and that token.
 fn token(rest: &str, first: char, before: Option<&Token>) -> (usize, Token) {
+    // The previous name is used in suggestions: `n += 1` becomes `n = n + …`.
     let name_before = match before {
         Some(Token::Name(name)) => name,
         _ => "x",
@@ -134,6 +134,8 @@ fn token(rest: &str, first: char, before: Option<&Token>) -> (usize, Token) {
 fn habit(written: &str, help: impl Into<Help>) -> Token {
     let message = format!(
         "`{}` does not exist here",
+        // Control characters are escaped to make them visible, but `escape_debug` would also put a
+        // backslash before an apostrophe.
         written
             .chars()
             .map(|letter| match letter {
@@ -162,13 +164,13 @@ fn is_letter(letter: char) -> bool {
     letter.is_alphanumeric() || letter == '_'
 }
 
-/// The letters, digits and `_` at the beginning of `rest`.
+/// Returns the letters, digits and `_` at the beginning of `rest`.
 fn letters(rest: &str) -> &str {
     let end = rest.find(|letter| !is_letter(letter));
     &rest[..end.unwrap_or(rest.len())]
 }
 
-/// A name at the beginning of `rest`; after the word `role` if `is_role`.
+/// Lexes a name. `is_role` says that it follows the word `role`, which changes the help.
 fn name(rest: &str, is_role: bool) -> (usize, Token) {
     let written = letters(rest);
     let is_small = |letter| matches!(letter, 'a'..='z' | '0'..='9' | '_');
@@ -199,6 +201,7 @@ fn name(rest: &str, is_role: bool) -> (usize, Token) {
 }
 
 fn number(rest: &str) -> (usize, Token) {
+    // Letters after the digits are included, so that `5s` gets one helpful error.
     let written = letters(rest);
     let unit = written.trim_start_matches(|digit: char| digit.is_ascii_digit());
 

@@ -1,4 +1,4 @@
-//! The syntax tree of a protocol: names are not resolved yet, and types are not known yet.
+//! The AST of a protocol: names are not resolved yet, and types are not known yet.
 
 use crate::claim::ClaimKind;
 use serde::Serialize;
@@ -72,9 +72,9 @@ pub struct RoleNode {
 pub struct RegisterNode {
     /// Its name.
     pub name: Named,
-    /// If it is a table: the role whose actors each have a place in it.
+    /// If it is a table: the role whose actors each have an entry in it.
     pub each: Option<Named>,
-    /// Its first value, or the first value of each of its places.
+    /// Its initial value, or the initial value of each of its entries.
     pub first: ExprNode,
     /// If it may begin with any of several values, `any of yes or no`: the set or list of these.
     pub any_of: Option<ExprNode>,
@@ -93,7 +93,7 @@ pub struct RegisterNode {
 /// An `on` or an `action`, with its guards and statements.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RuleNode {
-    /// What makes it run.
+    /// The event that runs it.
     pub head: RuleHead,
     /// The conditions that must all hold.
     pub guards: Vec<GuardNode>,
@@ -114,7 +114,7 @@ pub enum Duration {
     Limit(Named),
 }
 
-/// What makes a rule run.
+/// The event that runs a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RuleHead {
     /// `on promise(s, voted, v) from a, queued`.
@@ -138,7 +138,8 @@ pub enum RuleHead {
         by_hand: bool,
         /// The shortest and the longest wait.
         after: Option<[Duration; 2]>,
-        /// Whether it happens in the end even if it is possible only again and again.
+        /// Whether it is strongly fair: it happens in the end even if it is enabled only
+        /// intermittently.
         fairly: bool,
     },
     /// `on crash of p`: a name for the actor that has crashed.
@@ -150,7 +151,7 @@ pub enum RuleHead {
 /// `when s > highest @fence`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GuardNode {
-    /// What must hold.
+    /// The condition that must hold.
     pub condition: ExprNode,
     /// The label of this guard.
     pub label: Option<Label>,
@@ -158,10 +159,10 @@ pub struct GuardNode {
     pub range: Range<usize>,
 }
 
-/// One thing that a rule does.
+/// A statement in the body of a rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StatementNode {
-    /// What it does.
+    /// Its operation.
     pub kind: StatementKind,
     /// The label of the statement and of the lines below it.
     pub label: Option<Label>,
@@ -209,16 +210,16 @@ pub enum StatementKind {
     Say(Text),
 }
 
-/// What a statement changes: a register, or one place of it.
+/// The target of an assignment: a register, or one entry of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Target {
     /// The register.
     pub register: Named,
-    /// The place in its list or table, if only that is changed.
+    /// The index or key in its list or table, if only one entry changes.
     pub at: Option<ExprNode>,
 }
 
-/// Text with values in it.
+/// A string literal with interpolated values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Text {
     /// Its parts in order.
@@ -230,7 +231,7 @@ pub struct Text {
 /// A part of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TextPartNode {
-    /// Words.
+    /// Literal text.
     Words(String),
     /// `{serial}`.
     Value(ExprNode),
@@ -276,7 +277,7 @@ pub enum ExprKind {
     From(Box<ExprNode>, Box<ExprNode>),
     /// `1 to 3`: only as the domain of a loop or a quantifier.
     Range(Box<ExprNode>, Box<ExprNode>),
-    /// `any of 0 to 1`: only in a message that an action sends to several actors.
+    /// `any of 0 to 1`: a value that an action chooses, once or for each receiver of a message.
     AnyOf(Box<ExprNode>),
     /// `vote under way`, `vote(v) from a to b under way`.
     UnderWay(Box<MessageNode>),
@@ -285,7 +286,7 @@ pub enum ExprKind {
     Each(Each, Vec<(Vec<Named>, ExprNode)>, Box<ExprNode>),
 }
 
-/// Messages under way, with names for what is asked about them.
+/// A pattern for messages in flight, which binds names to their parts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageNode {
     /// The name of the messages.
@@ -298,7 +299,7 @@ pub struct MessageNode {
     pub to: Option<Named>,
 }
 
-/// What is asked about the members of a set or a list, or about the actors of a role.
+/// The kind of a loop expression over a set, a list or the actors of a role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Each {
     /// Whether something holds for all of them.
@@ -337,10 +338,10 @@ pub enum Operator {
     Remainder,
 }
 
-/// Something that a protocol says about its runs.
+/// A property that a protocol claims of its runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClaimNode {
-    /// What it says about its condition.
+    /// Its kind.
     pub kind: ClaimKind,
     /// Its name. `never decreases acceptor.highest` has none.
     pub name: Option<Named>,
@@ -350,14 +351,14 @@ pub struct ClaimNode {
     pub members: Members,
     /// `when …`: the states that it is about.
     pub when: Option<ExprNode>,
-    /// What holds, or may happen, or must happen; after `never`, the value that is watched.
+    /// The condition that holds, may happen or must happen; after `never`, the value that is
+    /// watched.
     pub condition: ExprNode,
     /// `say "…"`: the sentence for a run that breaks or reaches it.
     pub say: Option<Text>,
 }
 
-/// The names that a claim has for members, and the sets or lists that these come from: `s in
-/// servers, i in 1 to 3`.
+/// Loop variables, and the sets or lists that they range over: `s in servers, i in 1 to 3`.
 pub type Members = Vec<(Vec<Named>, ExprNode)>;
 
 /// The runs that a search covers.

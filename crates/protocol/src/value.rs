@@ -3,11 +3,11 @@
 use serde::Serialize;
 use std::ops::{Index, IndexMut};
 
-/// The number of an actor among all actors of a cast, from 0.
+/// The index of an actor among all actors of a cast, from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct ActorId(pub u8);
 
-/// A list with something for each actor.
+/// Indexes a vector that has an element for each actor.
 impl<T> Index<ActorId> for Vec<T> {
     type Output = T;
 
@@ -28,9 +28,9 @@ impl<T> IndexMut<ActorId> for Vec<T> {
 pub enum Value {
     /// Nothing yet.
     None,
-    /// A whole number.
+    /// An integer.
     Number(i32),
-    /// A word, as its position among the program's words.
+    /// A word, as its index in the program's words.
     Word(u8),
     /// An actor.
     Actor(ActorId),
@@ -40,14 +40,14 @@ pub enum Value {
     List(Vec<Value>),
     /// The values of a record, in the order of its fields.
     Record(Vec<Value>),
-    /// A value for each actor of a role, whose first actor is this one.
+    /// A value for each actor of a role: the role's first actor, and the values.
     Table(ActorId, Vec<Value>),
     /// True or false; only for conditions, never in a register.
     Truth(bool),
 }
 
 impl Value {
-    /// The approximate size in bytes, with everything that it contains.
+    /// Returns the approximate size in bytes, including everything that it contains.
     pub fn bytes(&self) -> usize {
         let inside = match self {
             Value::List(all) | Value::Record(all) | Value::Table(_, all) => {
@@ -70,12 +70,13 @@ pub const ACTORS_MAX: usize = 62;
 /// The maximum number of values in a list.
 pub const LIST_MAX: usize = 32;
 
-/// The members of a set, in their order.
+/// Iterates over the actors in a bit set, in ascending order.
 #[inline]
 pub fn members(set: u64) -> impl Iterator<Item = ActorId> {
     let mut left = set;
     std::iter::from_fn(move || {
         let first = (left != 0).then(|| left.trailing_zeros())?;
+        // Clears the lowest bit that is set.
         left &= left - 1;
         Some(ActorId(first as u8))
     })

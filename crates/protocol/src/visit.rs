@@ -1,5 +1,4 @@
-//! Walks through the parts of a program: the rules for a message, every statement of a block, every
-//! expression inside another.
+//! Traverses a program: the rules for a message, the statements of a block, and subexpressions.
 
 use crate::builtin::{Fails, HiddenInput};
 use crate::program::{
@@ -24,7 +23,7 @@ pub fn statements<'p>(block: &'p [Statement], visit: &mut dyn FnMut(&'p Statemen
     }
 }
 
-/// Whether there is a sentence that tells what happens in a block.
+/// Returns whether a block contains a `say` statement.
 pub fn speaks(block: &[Statement]) -> bool {
     let mut speaks = false;
     statements(block, &mut |it| {
@@ -42,7 +41,7 @@ pub fn sends<'p>(block: &'p [Statement], visit: &mut dyn FnMut(MessageId, &'p [E
     });
 }
 
-/// Visits an expression and every expression inside it.
+/// Visits an expression and then all its subexpressions.
 pub fn expressions<'p>(expr: &'p Expr, visit: &mut dyn FnMut(&'p Expr)) {
     visit(expr);
     for inner in inside(expr) {
@@ -50,7 +49,7 @@ pub fn expressions<'p>(expr: &'p Expr, visit: &mut dyn FnMut(&'p Expr)) {
     }
 }
 
-/// The messages of which a condition asks whether they are under way, as bits.
+/// Returns the message types that a condition asks about with `under way`, as a bit set.
 pub fn asked_of_messages(condition: &Expr) -> u64 {
     let mut asked = 0;
     expressions(condition, &mut |expr| {
@@ -61,7 +60,7 @@ pub fn asked_of_messages(condition: &Expr) -> u64 {
     asked
 }
 
-/// The direct parts of an expression.
+/// Returns the direct subexpressions of an expression.
 pub fn inside(expr: &Expr) -> Vec<&Expr> {
     match expr {
         Expr::Function(_, a)
@@ -86,8 +85,8 @@ pub fn inside(expr: &Expr) -> Vec<&Expr> {
     }
 }
 
-/// The expressions that decide what a statement does. Its sentence changes nothing, so it is left
-/// out.
+/// Returns the expressions that decide what a statement does. Sentences and labels change no state,
+/// so they are left out.
 pub fn of_statement(statement: &Statement) -> Vec<&Expr> {
     match &statement.does {
         Instruction::Set(_, value)
@@ -99,7 +98,7 @@ pub fn of_statement(statement: &Statement) -> Vec<&Expr> {
 }
 
 impl Expr {
-    /// Whether this is a range of numbers, `1 to 3`.
+    /// Returns whether this is a range of numbers, `1 to 3`.
     pub fn is_range(&self) -> bool {
         matches!(self, Expr::BinaryFunction(BinaryFunction::Range, ..))
     }
@@ -123,7 +122,7 @@ impl Expr {
         self.hidden_input() == HiddenInput::ActorNumbers
     }
 
-    /// The role of all members of this set, if the text shows it.
+    /// Returns the role of all members of this set, if the syntax alone determines it.
     pub fn role_of_members(&self) -> Option<RoleId> {
         match self {
             Expr::Everyone(role) => Some(*role),
@@ -133,11 +132,11 @@ impl Expr {
         }
     }
 
-    /// Whether an expression has a value for any contents of registers and messages. Sets and lists
-    /// are never `none`, so they can always be counted; everything else may be.
+    /// Returns whether it evaluates without error for any contents of registers and messages. Sets
+    /// and lists are never `none`, so they can always be counted; everything else may be.
     pub fn always_has_a_value(&self) -> bool {
         match self {
-            // Whatever is stored has a value, and so has what is made of such values.
+            // Reading stored values cannot fail.
             Expr::Value(_)
             | Expr::Register(_)
             | Expr::Local(_)
@@ -181,15 +180,16 @@ fn always_succeeds(fails: Fails, arguments: &[&Expr]) -> bool {
 }
 
 impl Program {
-    /// The messages of which a claim asks whether they are under way, as bits.
+    /// Returns the message types that claims ask about with `under way`, as a bit set.
     pub fn asked_of_messages(&self) -> u64 {
         let conditions = self.searched_claims().flat_map(Claim::conditions);
         conditions.fold(0, |all, condition| all | asked_of_messages(&condition.body))
     }
 
-    /// The messages whose every arrival is a step, even if it has no effect, as bits: those that a
-    /// claim asks about or, where channels lose nothing, all. Their losses are steps, too. Any
-    /// other message that has no effect may as well stay under way for ever, like a lost one.
+    /// Returns the message types whose every arrival is a step, even without an effect, as a bit
+    /// set: those that a claim asks about or, where channels lose nothing, all. Their losses are
+    /// steps, too. Any other message that has no effect may as well stay in flight for ever, like a
+    /// lost one.
     pub fn counted_messages(&self) -> u64 {
         if self.loses_nothing {
             !0
@@ -200,13 +200,13 @@ impl Program {
 }
 
 impl Rule {
-    /// Whether it runs when this message arrives.
+    /// Returns whether it is a rule for this message.
     #[inline]
     pub fn is_for(&self, wanted: MessageId) -> bool {
         matches!(self.trigger, Trigger::Message { message, .. } if message == wanted)
     }
 
-    /// Its name, if it is an action.
+    /// Returns its name, if it is an action.
     pub fn action(&self) -> Option<&str> {
         if let Trigger::Action { name, .. } = &self.trigger {
             Some(name)
@@ -215,7 +215,7 @@ impl Rule {
         }
     }
 
-    /// The set or list from which the parameter of an action is chosen, if it has one.
+    /// Returns the set or list from which the parameter of an action is chosen, if it has one.
     pub fn choices(&self) -> Option<&Expr> {
         if let Trigger::Action { choices, .. } = &self.trigger {
             choices.as_ref()
@@ -224,7 +224,7 @@ impl Rule {
         }
     }
 
-    /// The register of which it chooses the first value, if that is all it does.
+    /// Returns the register whose initial value it chooses, if that is all it does.
     #[inline]
     pub fn begins(&self) -> Option<RegisterId> {
         if let Trigger::Action { begins, .. } = &self.trigger {
@@ -234,19 +234,20 @@ impl Rule {
         }
     }
 
-    /// Whether it is an action that happens in the end even if it is possible only again and again.
+    /// Returns whether it is a strongly fair action, which happens in the end even if it is enabled
+    /// only intermittently.
     pub fn is_fair(&self) -> bool {
         matches!(self.trigger, Trigger::Action { fairly: true, .. })
     }
 
-    /// Whether its message waits until the receiver acts.
+    /// Returns whether its message waits until the receiver acts.
     pub fn is_queued(&self) -> bool {
         matches!(self.trigger, Trigger::Message { queued: true, .. })
     }
 }
 
 impl Role {
-    /// The rules for a message, in the order in which they are tried.
+    /// Returns the rules for a message, in the order in which they are tried.
     pub fn rules_for(&self, message: MessageId) -> impl Iterator<Item = &Rule> {
         self.rules.iter().filter(move |rule| rule.is_for(message))
     }

@@ -1,4 +1,4 @@
-//! The words of the language, and the colours of a line: the same on slides, in captions and in
+//! The keywords of the language, and syntax highlighting: the same on slides, in captions and in
 //! editors.
 
 use crate::token::{Token, tokens};
@@ -7,13 +7,13 @@ use diagnostic::Source;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The keywords besides [`STATEMENTS`] that occur in roles and in conditions.
+/// The keywords besides [`STATEMENT_KEYWORDS`] that occur in roles and in conditions.
 pub const KEYWORDS: [&str; 24] = [
     "action", "after", "all", "and", "as", "by", "crash", "durable", "fairly", "from", "hand",
     "implies", "in", "not", "of", "on", "or", "outside", "queued", "restart", "role", "some", "to",
     "when",
 ];
-/// The keywords that occur only in lines at the margin. Elsewhere, they may be names.
+/// The keywords that occur only in top-level lines. Elsewhere, they may be names.
 pub const AT_MARGIN: [&str; 34] = [
     "always",
     "changes",
@@ -55,7 +55,7 @@ pub const PLAIN: [&str; 9] = [
     "any", "each", "first", "none", "off", "others", "self", "under", "way",
 ];
 
-/// What a part of a line is, if it has a colour.
+/// The class of a highlighted part of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Colour {
     /// A word of the language.
@@ -70,13 +70,13 @@ pub enum Colour {
     Comment,
 }
 
-/// Whether nothing but a space is between the last part, a label, and the word that ends at `end`.
+/// Returns whether the word that ends at `end` is an `off` right after a label.
 fn is_after_label(all: &[(Range<usize>, Colour)], text: &str, end: usize) -> bool {
     let label = all.last().filter(|(_, colour)| *colour == Colour::Label);
     label.is_some_and(|(label, _)| text[label.end..end].trim_start() == "off")
 }
 
-/// The parts of the line at `range` that have a colour, in their order.
+/// Returns the highlighted parts of the line at `range`, in order.
 pub fn colours(
     source: &Arc<Source>,
     range: Range<usize>,
@@ -94,7 +94,7 @@ pub fn colours(
     for lexeme in tokens(source, range.clone()) {
         end = lexeme.range.end;
         let colour = match &lexeme.token {
-            // `@cut off` is one thing.
+            // `@cut off` is highlighted as one label.
             Token::Name(name) if name == "off" && is_after_label(&all, &source.text, end) => {
                 let (label, _) = all.last_mut().expect("it is the label");
                 label.end = end;
@@ -111,6 +111,7 @@ pub fn colours(
         all.push((lexeme.range, colour));
     }
 
+    // The lexer stops at a comment, so a `#` after the last token begins one.
     let rest = source.text[end..range.end].trim_end();
     if let Some(comment) = rest.find('#') {
         all.push((end + comment..end + rest.len(), Colour::Comment));

@@ -11,33 +11,33 @@ use protocol::program::{Expr, LabelId, MessageId, Rule, Trigger};
 pub struct Action {
     /// The definition, below a comment that says which rule it is.
     pub text: String,
-    /// How the next-state relation calls it; `None` if the rule is not a step.
+    /// The call in the next-state relation; `None` if the rule is not a step.
     pub called: Option<Called>,
 }
 
-/// How an action is called.
+/// The arguments with which an action is called.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Called {
     /// With the actor.
     Alone(String),
     /// With the actor and a parameter: the whole call.
     Chosen(String),
-    /// With the actor and a message to it of this name.
+    /// With the actor and a message to it: the name of the action, and that of the message.
     With(String, String),
 }
 
-/// What stands at the beginning of an action.
+/// The name of an action, and the comment above it.
 struct Title<'a> {
     /// Which rule it is, for the comment above it.
     header: &'a str,
-    /// What the comment says after that.
+    /// The rest of the comment.
     and: &'a str,
     /// The name of the action.
     name: String,
 }
 
 impl Terms<'_> {
-    /// The actions of a role.
+    /// Translates the rules of a role, and its crashes and restarts.
     pub fn actions(&mut self, role: usize) -> Vec<Action> {
         let program = self.program;
         let rules = &program.roles[role].rules;
@@ -76,7 +76,7 @@ impl Terms<'_> {
         self.action(role, nth, rule, title)
     }
 
-    /// The arrivals that are steps although no rule applies.
+    /// Generates actions for arrivals that are steps although no rule applies.
     fn ignored(&mut self, role: usize) -> Vec<Action> {
         let program = self.program;
         let mut all = Vec::new();
@@ -105,8 +105,8 @@ impl Terms<'_> {
         all
     }
 
-    /// Whether a rule is for a message whose arrival is always a step, because it is then no longer
-    /// under way.
+    /// Returns whether a rule is for a message whose arrival is always a step, because it is then
+    /// no longer in flight.
     fn is_counted(&self, rule: &Rule) -> bool {
         let Trigger::Message { message, .. } = rule.trigger else {
             return false;
@@ -114,7 +114,7 @@ impl Terms<'_> {
         self.program.counted_messages() >> message.0 & 1 == 1
     }
 
-    /// A crash, if it is a step of its own.
+    /// Generates the action for a crash, if that is a step of its own.
     fn crash(&self, role: usize) -> Option<Action> {
         if !self.is_up {
             return None;
@@ -148,7 +148,7 @@ impl Terms<'_> {
         Some(Action { text, called })
     }
 
-    /// Tells all others of a crash, if they have a rule for that.
+    /// Renders the conjunct that notifies all others of a crash, if they have a rule for that.
     fn told_of_crash(&self) -> Option<String> {
         let name = self.program.crash?;
         let roles = self.program.roles.iter().zip(&self.names.roles);
@@ -166,7 +166,7 @@ impl Terms<'_> {
         ))
     }
 
-    /// A restart for which there is no rule.
+    /// Generates the action for a restart to which no rule applies.
     fn restart(&mut self, role: usize) -> Option<Action> {
         let program = self.program;
         let rules = &program.roles[role].rules;
@@ -197,7 +197,7 @@ impl Terms<'_> {
         Some(self.action(role, rules.len(), &nothing, title))
     }
 
-    /// The action of a rule that has `nth` others before it.
+    /// Builds the action of a rule. Rules for the same event before `rule_index` take precedence.
     fn action(&mut self, role: usize, nth: usize, rule: &Rule, title: Title<'_>) -> Action {
         let Title { header, and, name } = title;
         let mut effect = self.beginning(role, rule);
@@ -253,7 +253,7 @@ impl Terms<'_> {
         }
     }
 
-    /// Calls an action with each parameter that may be chosen.
+    /// Builds the call of an action for each parameter that may be chosen.
     fn with_each(&mut self, role: usize, rule: &Rule, choices: &Expr, name: &str) -> Called {
         let holds = &self.names.roles[role].holds;
         let registers = self.program.roles[role].registers.iter();
@@ -275,8 +275,8 @@ impl Terms<'_> {
         Called::Chosen(format!("\\E {bound} \\in {all} : {name}(self, {chosen})"))
     }
 
-    /// The conditions: no earlier rule for the same trigger applies, and the rule's own guards
-    /// hold.
+    /// Translates the enabling conditions: no earlier rule for the same trigger applies, and the
+    /// rule's own guards hold.
     fn guards(
         &mut self,
         role: usize,
@@ -324,7 +324,7 @@ impl Terms<'_> {
         all
     }
 
-    /// Whether a crash makes an actor forget anything.
+    /// Returns whether a crash resets any register of a role.
     fn forgets(&self, role: usize) -> bool {
         self.program.roles[role]
             .registers
@@ -332,8 +332,8 @@ impl Terms<'_> {
             .any(|register| !register.durable)
     }
 
-    /// Defines the names that are used: `me` is the actor's registers, or what they hold after a
-    /// crash.
+    /// Renders the `LET` of an action. If it is used, `me` is the actor's registers, or what they
+    /// hold after a crash.
     fn let_in(
         &self,
         role: usize,
@@ -360,7 +360,8 @@ impl Terms<'_> {
         }
     }
 
-    /// The actor's registers; right after a crash, the first values and whatever is durable.
+    /// Renders the actor's registers; right after a crash, the initial values and whatever is
+    /// durable.
     fn me(&self, role: usize, forgets: bool) -> String {
         let names = &self.names.roles[role];
         let now = format!("{}[self]", names.holds);
@@ -388,7 +389,7 @@ impl Terms<'_> {
         }
     }
 
-    /// A label as a comment at the end of its line.
+    /// Renders a label as a comment at the end of its line.
     pub fn comment(&self, label: Option<LabelId>) -> String {
         match label {
             Some(label) => format!(r"  \* @{}", self.program.labels[usize::from(label)]),
@@ -397,7 +398,7 @@ impl Terms<'_> {
     }
 }
 
-/// A rule that always applies and does nothing.
+/// Returns a rule that always applies and does nothing.
 fn does_nothing(trigger: Trigger, locals: Vec<String>) -> Rule {
     Rule {
         trigger,

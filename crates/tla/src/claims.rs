@@ -6,7 +6,7 @@ use protocol::claim::{ClaimKind, Never};
 use protocol::program::{Claim, ClaimId, Condition, Expr};
 
 impl Terms<'_> {
-    /// All claims, sorted by kind.
+    /// Renders all claims, sorted by kind.
     pub fn claims(&mut self) -> String {
         let mut sections = [
             ("\\* In every state.", Vec::new()),
@@ -88,7 +88,7 @@ impl Terms<'_> {
         format!("{name} ==\n    [][\\A a \\in {all} :{break_}{condition}]_{vars}\n")
     }
 
-    /// Something that must eventually happen.
+    /// Renders an `eventually` claim.
     fn eventually(&mut self, id: ClaimId, claim: &Claim) -> String {
         let Members {
             mut scope,
@@ -116,7 +116,7 @@ impl Terms<'_> {
         )
     }
 
-    /// Quantifies over the members that a claim names.
+    /// Translates the `for` clause of a claim to universal quantifiers.
     fn members(&mut self, condition: &Condition) -> Members {
         let mut members = Members {
             scope: TermScope {
@@ -142,7 +142,7 @@ impl Terms<'_> {
         members
     }
 
-    /// Something that never happens to a value of several registers.
+    /// Renders a `never` claim about a computed value: an operator for the value, and the property.
     fn followed(&mut self, id: ClaimId, never: Never, value: &Condition) -> String {
         let Members {
             mut scope,
@@ -175,16 +175,16 @@ impl Terms<'_> {
     }
 }
 
-/// The members that a claim names.
+/// The translated `for` clause of a claim.
 struct Members {
-    /// What names stand for inside the quantifiers.
+    /// The scope inside the quantifiers.
     scope: TermScope,
     /// `\A a, b \in servers : `.
     quantifiers: String,
     names: Vec<String>,
 }
 
-/// A condition or a value without the members for which it is taken.
+/// Returns a condition or a value without the loops of its `for` clause.
 fn inside(condition: &Condition) -> &Expr {
     let mut body = &condition.body;
     for _ in 0..condition.depth {

@@ -4,7 +4,7 @@ use crate::term::Terms;
 use protocol::claim::ClaimKind;
 use protocol::program::Search;
 
-/// The configuration of a search.
+/// Renders the configuration of a search.
 pub fn config(terms: &Terms<'_>, search: &Search) -> String {
     let program = terms.program;
     let names = &terms.names;
@@ -22,6 +22,7 @@ pub fn config(terms: &Terms<'_>, search: &Search) -> String {
         text.push_str(&format!("    {name} = {value}\n"));
     };
 
+    // In a configuration, `none = none` declares a model value.
     constant(&names.none, names.none.clone());
     for (role, count) in names.roles.iter().zip(&search.cast) {
         constant(&role.count, count.to_string());
@@ -48,6 +49,7 @@ pub fn config(terms: &Terms<'_>, search: &Search) -> String {
         constant(&names.per_channel, most.to_string());
     }
 
+    // A configuration cannot contain a negative number, so the module defines a name for it.
     for (limit, number) in limits.filter(|(_, number)| **number < 0) {
         text.push_str(&format!("    {limit} <- {}\n", names.below_zero[number]));
     }

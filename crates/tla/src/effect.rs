@@ -19,20 +19,20 @@ const LONG: usize = 60;
 
 /// The effect of a rule.
 pub struct EffectTerms {
-    /// What names stand for after its last line.
+    /// The values of the registers after its last line.
     pub scope: TermScope,
     /// The registers that it sets, in the order of its lines.
     pub set: Vec<RegisterId>,
     /// The labels of the lines that set them.
     pub labels: Vec<(RegisterId, LabelId)>,
-    /// What it sends, in order.
+    /// The messages that it sends, in order.
     pub sends: Vec<SendTerms>,
 }
 
 /// A message that a rule sends.
 #[derive(Clone, Debug)]
 pub struct SendTerms {
-    /// The position of the message in the program.
+    /// The type of the message.
     pub message: MessageId,
     /// The values that it carries.
     pub carries: Vec<String>,
@@ -46,12 +46,12 @@ pub struct SendTerms {
     pub labels: Vec<LabelId>,
 }
 
-/// What is around some lines.
+/// The statements that enclose a block.
 #[derive(Clone, Copy, Default)]
 pub struct Around<'a> {
-    /// The labels of the statements around them.
+    /// Their labels.
     labels: &'a [LabelId],
-    /// The conditions under which they run.
+    /// The conditions under which the block runs.
     when: &'a [String],
 }
 
@@ -65,7 +65,7 @@ pub enum Whom {
 }
 
 impl Terms<'_> {
-    /// The effect of a rule before its first line.
+    /// Returns the effect of a rule before its first line.
     pub fn beginning(&self, role: usize, rule: &Rule) -> EffectTerms {
         let called: Vec<String> = self.program.roles[role]
             .registers
@@ -109,7 +109,7 @@ impl Terms<'_> {
         }
     }
 
-    /// The names of a message's values, from the first rule for it, if there is one.
+    /// Returns the field names for a message's values, from the first rule for it, if there is one.
     pub fn fields(&self, message: MessageId, carries: u8) -> Vec<String> {
         let first = self.program.rules().find(|rule| rule.is_for(message));
         let name = |nth: u8| first.map(|rule| rule.locals[usize::from(nth)].as_str());
@@ -123,7 +123,7 @@ impl Terms<'_> {
             .collect()
     }
 
-    /// Adds the effect of some lines.
+    /// Runs a block symbolically, and adds the result to `effect`.
     pub fn block(&mut self, block: &[Statement], around: Around<'_>, effect: &mut EffectTerms) {
         for Statement { does, label, .. } in block {
             let mut labels = around.labels.to_vec();
@@ -155,9 +155,9 @@ impl Terms<'_> {
         }
     }
 
-    /// Adds the effect of lines that run for each member of a set or a list. Each member changes
-    /// its own place in a table or becomes a member of a set, and none reads what another has
-    /// changed. So in the end, each place holds what its own member has put there.
+    /// Adds the effect of a loop. Each iteration changes its member's entry in a table or adds to a
+    /// set, and none reads what another has changed. So in the end, each entry holds what its own
+    /// iteration has put there.
     fn go_through(
         &mut self,
         name: &String,
@@ -202,7 +202,7 @@ impl Terms<'_> {
     }
 
     /// Gives names to the values of the registers that these blocks change, if the values are long:
-    /// they are written several times, and would grow each time. Returns the positions of these
+    /// they are written several times, and would grow each time. Returns the indices of these
     /// registers.
     fn shorten(&self, blocks: &[&[Statement]], scope: &mut TermScope) -> BTreeSet<usize> {
         let mut changed = BTreeSet::new();
@@ -234,6 +234,7 @@ impl Terms<'_> {
         effect: &mut EffectTerms,
     ) {
         let mut condition = self.term(condition, &mut effect.scope);
+        // The condition is repeated for each change, so it gets a name if there are several.
         if changes(then) + changes(other) > 1 {
             condition = self.named("holds", &condition, &mut effect.scope);
         }
@@ -304,7 +305,7 @@ impl EffectTerms {
     }
 }
 
-/// How many lines of a block change a register or send a message.
+/// Counts the statements of a block that change a register or send a message.
 fn changes(block: &[Statement]) -> usize {
     let mut all = 0;
     visit::statements(block, &mut |statement| {

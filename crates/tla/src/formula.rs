@@ -9,8 +9,11 @@ use protocol::value::Value;
 const WIDTH: usize = 88;
 
 impl Terms<'_> {
-    /// A formula whose first line begins at this column.
+    /// Translates a condition whose first line begins at this column, and wraps it if it is too
+    /// long.
     pub fn formula(&mut self, expr: &Expr, column: usize, scope: &mut TermScope) -> String {
+        // The attempt on one line may add `LET` names, which must be undone before a second
+        // attempt.
         let before = scope.clone();
         let line = self.term(expr, scope).text;
         if column + line.chars().count() <= WIDTH {
@@ -28,6 +31,8 @@ impl Terms<'_> {
 
                 let mut lines = Vec::new();
                 for part in parts(expr, *operator) {
+                    // The bullet `/\ ` is three columns wide, and TLA+ reads lists by their
+                    // alignment.
                     let part = self.formula(part, column + 3, scope);
                     lines.push(format!("{sign} {part}"));
                 }
@@ -49,7 +54,7 @@ impl Terms<'_> {
         }
     }
 
-    /// The conditions of a guard, each as a conjunct of an action.
+    /// Translates a guard to conjuncts of an action.
     ///
     /// TLC treats a disjunction in an action as a choice between two steps and tries both sides,
     /// even if the first one holds. If the second side may then cause an error, the disjunction
@@ -62,7 +67,7 @@ impl Terms<'_> {
         all
     }
 
-    /// The negation of all these conditions together.
+    /// Translates the negation of the conjunction of these conditions.
     pub fn negation(&mut self, conditions: &[&Expr], scope: &mut TermScope) -> String {
         let mut all = Vec::new();
         for condition in conditions {
@@ -88,12 +93,12 @@ impl Terms<'_> {
     }
 }
 
-/// The negation of a condition.
+/// Returns the negation of a condition.
 pub fn not(term: &Term) -> String {
     format!("~{}", term.within(Binds::Whole))
 }
 
-/// The operands of an operator, however often it is repeated.
+/// Returns the operands of a chain of one operator.
 fn parts(expr: &Expr, operator: Operator) -> Vec<&Expr> {
     match expr {
         Expr::Binary(this, a, b) if *this == operator => {
@@ -105,7 +110,7 @@ fn parts(expr: &Expr, operator: Operator) -> Vec<&Expr> {
     }
 }
 
-/// Whether evaluating an expression may cause an error.
+/// Returns whether evaluating an expression may cause an error. In doubt, it may.
 fn may_fail(expr: &Expr) -> bool {
     match expr {
         Expr::Value(_)
@@ -131,7 +136,7 @@ fn may_fail(expr: &Expr) -> bool {
     }
 }
 
-/// Whether an expression is certainly a number, and never `none`.
+/// Returns whether an expression is certainly a number, and never `none`.
 fn is_number(expr: &Expr) -> bool {
     match expr {
         Expr::Value(Value::Number(_)) | Expr::Limit(_) => true,

@@ -16,7 +16,7 @@ pub enum ValueKind {
     List,
     /// A number, a word, an actor or a record.
     Single,
-    /// A table, and the kind of its places.
+    /// A table, and the kind of its entries.
     Table(&'static ValueKind),
 }
 
@@ -43,8 +43,8 @@ pub struct Kinds {
 }
 
 impl Kinds {
-    /// Finds the kinds of a program's registers from their first values, and those of the values in
-    /// messages from what is sent.
+    /// Infers the kinds of a program's registers from their initial values, and those of the values
+    /// in messages from what is sent.
     pub fn of(program: &Program) -> Kinds {
         let nothing = KindsInScope::default();
         let kind = |register: &Register| kind(&register.first, &nothing);
@@ -60,7 +60,7 @@ impl Kinds {
         kinds
     }
 
-    /// The kinds that a claim can use.
+    /// Returns the kinds that a claim can use.
     pub fn in_claim(&self) -> KindsInScope {
         KindsInScope {
             roles: self.roles.clone(),
@@ -69,7 +69,7 @@ impl Kinds {
         }
     }
 
-    /// The kinds of the registers and locals of a rule.
+    /// Returns the kinds of the registers and locals of a rule.
     pub fn in_scope(&self, role: usize, rule: &Rule) -> KindsInScope {
         let locals = match rule.trigger {
             Trigger::Message {
@@ -91,6 +91,7 @@ impl Kinds {
         }
     }
 
+    /// Infers the kinds in messages from every `send`. Returns whether any has changed.
     fn learn(&mut self, program: &Program) -> bool {
         let mut is_new = false;
 
@@ -116,7 +117,7 @@ impl Kinds {
     }
 }
 
-/// The kind of an expression in a rule.
+/// Returns the kind of an expression.
 pub fn kind(expr: &Expr, kinds: &KindsInScope) -> ValueKind {
     let known = |all: &[ValueKind], at: u8| {
         let known = all.get(usize::from(at)).copied();

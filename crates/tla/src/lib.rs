@@ -23,7 +23,7 @@
 //! - What must eventually happen is not checked in searches with `duplicates`.
 //! - A search with `clicks` counts them in a variable, and so does ours. Where a channel holds only
 //!   so many messages, a step that would send more is not possible.
-//! - A `for` whose lines depend on what other members have changed is refused: see [`refused`].
+//! - A `for` whose iterations depend on each other is refused: see [`check_exportable`].
 //!
 //! TLC refuses to compare values of different kinds. The language's types keep them apart within a
 //! register and within a value of a message, but not between messages; so each type of message has
@@ -73,8 +73,9 @@ const STANDARD: [&str; 12] = [
 /// Turns a program into a TLA+ module, named after the protocol, and a configuration for each of
 /// its searches of every order.
 pub fn export(protocol: &str, program: &Program) -> ModuleFiles {
-    // What must eventually happen, and how many messages fit on a channel, depends on the messages
-    // that are still in flight.
+    // `eventually` and the capacity of a channel depend on exactly which messages are in flight.
+    // `loses_nothing` makes every arrival and every loss a step of the module, so it is set for
+    // both.
     let arrives = program.loses_nothing || program.has(&ClaimKind::Eventually);
 
     let mut program = ablation::own(program).into_owned();
@@ -104,7 +105,7 @@ pub fn export(protocol: &str, program: &Program) -> ModuleFiles {
     files
 }
 
-/// Reports everything that cannot be written in TLA+, and what to do about it.
+/// Reports everything that cannot be written in TLA+, with help.
 pub fn refused(program: &Program) -> Diagnostics {
     let program = &*ablation::own(program);
     let mut diagnostics = Diagnostics::new();
@@ -132,7 +133,8 @@ pub fn refused(program: &Program) -> Diagnostics {
     diagnostics
 }
 
-/// A name for a module: letters, digits and `_`, at least one letter.
+/// Turns the name of a protocol into that of a module: letters, digits and `_`, at least one
+/// letter.
 fn module_name(protocol: &str) -> String {
     let letter = |c: char| if c.is_ascii_alphanumeric() { c } else { '_' };
     let mut name: String = protocol.chars().map(letter).collect();
@@ -151,7 +153,7 @@ mod tests {
     use super::{export, module_name};
     use diagnostic::{Diagnostics, Source};
 
-    /// The lines of the module of a role with an action that has this guard and does this.
+    /// Exports a role whose action has this guard and body, and returns the lines of the module.
     fn lines(guard: &str, does: &str) -> Vec<String> {
         let text = format!(
             "limit most = 3\n\nrole server\n    got = none\n    log = []\n    seen = {{}}\n\

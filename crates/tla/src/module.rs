@@ -1,4 +1,4 @@
-//! Turns a program into the text of a module: constants, variables, first values, actions, claims.
+//! Renders a program as a module: constants, variables, initial values, actions and claims.
 
 use crate::action::{Action, Called};
 use crate::names::RoleNames;
@@ -9,14 +9,16 @@ use protocol::program::{RegisterId, Role, Rule, Trigger};
 /// The length of the lines between the parts of a module, in characters.
 const WIDTH: usize = 77;
 
-/// The module of a program.
+/// Renders the module of a program.
 pub fn module(name: &str, protocol: &str, terms: &mut Terms<'_>) -> String {
+    // These parts are translated first, because they decide which definitions the module needs.
     let first = terms.first_values();
     let roles = terms.program.roles.len();
     let actions: Vec<Vec<Action>> = (0..roles).map(|role| terms.actions(role)).collect();
     let claims = terms.claims();
 
     let title = format!(" MODULE {name} ");
+    // TLA+ requires at least four dashes on each side of the title.
     let dashes = "-".repeat((WIDTH - title.len().min(WIDTH - 8)) / 2);
     let line = "-".repeat(WIDTH);
 
@@ -43,7 +45,7 @@ pub fn module(name: &str, protocol: &str, terms: &mut Terms<'_>) -> String {
 }
 
 impl Terms<'_> {
-    /// The comment at the beginning of the protocol, and the command that runs TLC.
+    /// Renders the comment at the beginning of the protocol, and the command that runs TLC.
     fn header(&self, protocol: &str, name: &str) -> String {
         let mut text = String::new();
         for line in self.program.source.text.lines() {
@@ -160,7 +162,7 @@ impl Terms<'_> {
         text
     }
 
-    /// The first values of every role, and the initial state.
+    /// Renders the initial values of every role, and the initial state.
     fn first_values(&mut self) -> String {
         let mut text = String::new();
         for role in 0..self.program.roles.len() {
@@ -170,7 +172,8 @@ impl Terms<'_> {
         text + &self.init()
     }
 
-    /// The first values of the registers of an actor.
+    /// Renders the operator for the initial registers of an actor. Those that are chosen are
+    /// `none`.
     fn first_value(&mut self, role: usize) -> String {
         let Role {
             registers, rules, ..
@@ -207,7 +210,7 @@ impl Terms<'_> {
         format!("{first}(self) =={break_}{fields}\n\n")
     }
 
-    /// The initial state.
+    /// Renders `Init`.
     fn init(&self) -> String {
         let mut text = String::from("Init ==\n");
         for (role, names) in self.program.roles.iter().zip(&self.names.roles) {
@@ -241,6 +244,7 @@ impl Terms<'_> {
             text.push_str(&format!("    /\\ {} = 0\n", self.names.clicks[0]));
         }
 
+        // Six names fit on a line, and further lines are aligned after `[type \in {`.
         let messages = self.program.messages.chunks(6);
         let lines: Vec<String> = messages
             .map(|some| commas(some.iter().map(|name| format!("\"{name}\""))))
@@ -254,7 +258,7 @@ impl Terms<'_> {
         text
     }
 
-    /// The set of all first values of an actor, if some can be chosen.
+    /// Renders the set of all initial values of an actor, if some can be chosen.
     fn open_values(&mut self, role: usize) -> String {
         let program = self.program;
         let mut scope = TermScope {
@@ -284,12 +288,12 @@ impl Terms<'_> {
         format!("{firsts}(self) ==\n    {{[{first}(self) EXCEPT {values}] :\n        {sets}}}\n\n")
     }
 
-    /// The operators for sending and receiving messages, and for clicks.
+    /// Renders the operators for sending and receiving messages, and for clicks.
     fn messages(&self) -> String {
         self.network_operators() + &self.click()
     }
 
-    /// What every action by hand also does, if their number is limited.
+    /// Renders `Click`, which counts the actions by hand if their number is limited.
     fn click(&self) -> String {
         if !self.program.counts_clicks() {
             return String::new();
@@ -342,7 +346,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         )
     }
 
-    /// The next-state relation and the specification.
+    /// Renders the next-state relation and the specification.
     fn next(&self, actions: &[Vec<Action>]) -> String {
         let name = if self.has_room() { "Step" } else { "Next" };
         let mut text = format!("{name} ==\n");
@@ -402,7 +406,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         )
     }
 
-    /// The steps that are possible where a channel holds only so many messages.
+    /// Renders a `Next` that allows only steps after which no channel is over its capacity.
     fn with_room(&self) -> String {
         if !self.has_room() {
             return String::new();
@@ -424,7 +428,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         )
     }
 
-    /// The loss of a message, which is a step if its arrival always is.
+    /// Renders the loss of a message, which is a step if its arrival always is.
     fn lose(&self) -> String {
         let names = &self.names;
         let mut same: Vec<&String> = names.roles.iter().map(|role| &role.holds).collect();
@@ -443,7 +447,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         )
     }
 
-    /// For each role and message, the steps with which it arrives.
+    /// Returns, for each role and message, the actions that receive it.
     fn arrivals(&self, actions: &[Vec<Action>]) -> Vec<Arrival<'_>> {
         let mut arrivals = Vec::new();
         for (names, actions) in self.names.roles.iter().zip(actions) {
@@ -469,7 +473,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         arrivals
     }
 
-    /// The condition that one of these steps happens, for each receiver and sender.
+    /// Renders the fairness of an arrival for each receiver and sender. `fairness` is `WF` or `SF`.
     fn arrive(&self, fairness: &str, arrival: &Arrival<'_>) -> String {
         let Arrival {
             all,
@@ -488,7 +492,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         )
     }
 
-    /// What searches with `fair losses` ask for in addition.
+    /// Renders `FairSpec`, which adds strong fairness of arrivals for searches with `fair losses`.
     fn fair_losses(&self, actions: &[Vec<Action>]) -> String {
         let mut searches = self.program.searches.iter();
         if !searches.any(|search| search.fair_losses) {
@@ -506,7 +510,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         text
     }
 
-    /// What must not be put off for ever.
+    /// Renders the fairness conditions for actions, crashes and messages.
     fn fairness(&self, actions: &[Vec<Action>]) -> String {
         let roles = &self.names.roles;
         let vars = &self.names.vars;
@@ -515,6 +519,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         let mut acts = Vec::new();
         for ((role, names), actions) in self.program.roles.iter().zip(roles).zip(actions) {
             let all = &names.all;
+            // The same filter as in `translate_role_actions`, so that rules and actions line up.
             let is_step =
                 |rule: &&Rule| rule.trigger != Trigger::Restart && rule.begins().is_none();
 
@@ -555,16 +560,16 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
     }
 }
 
-/// How a message arrives at an actor of a role.
+/// The actions with which a role receives a message.
 struct Arrival<'a> {
     /// The set of all actors of the role.
     all: &'a str,
     message: &'a str,
-    /// The steps with which it does.
+    /// The calls of these actions.
     calls: Vec<String>,
 }
 
-/// Conditions that all hold, one per line.
+/// Renders a conjunction, one condition per line.
 fn conjunction(all: &[String]) -> String {
     if all.is_empty() {
         return "    TRUE\n".to_string();
@@ -572,7 +577,7 @@ fn conjunction(all: &[String]) -> String {
     all.iter().map(|one| format!("    /\\ {one}\n")).collect()
 }
 
-/// How an actor takes a step.
+/// Renders the call of an action.
 fn call(called: &Called) -> String {
     match called {
         Called::Alone(name) => format!("{name}(self)"),
@@ -581,7 +586,7 @@ fn call(called: &Called) -> String {
     }
 }
 
-/// The steps that an actor may take; actions for the same type of message are combined.
+/// Renders the steps that an actor may take. Actions for the same type of message are combined.
 fn choices(actions: &[&Called]) -> Vec<String> {
     let is_same = |a: &&Called, b: &&Called| match (a, b) {
         (Called::With(_, a), Called::With(_, b)) => a == b,
@@ -609,7 +614,7 @@ fn choices(actions: &[&Called]) -> Vec<String> {
     lines
 }
 
-/// Declares names, separated by commas, each with a comment.
+/// Renders a declaration of names, separated by commas, each with a comment.
 fn declared(keyword: &str, names: &[(&String, String)]) -> String {
     let width = width(names.iter().map(|(name, _)| *name)) + 1;
     let mut text = format!("{keyword}\n");
@@ -622,7 +627,7 @@ fn declared(keyword: &str, names: &[(&String, String)]) -> String {
     text
 }
 
-/// The length of the longest name.
+/// Returns the length of the longest name.
 fn width<'n>(names: impl Iterator<Item = &'n String>) -> usize {
     names.map(String::len).max().unwrap_or(0)
 }

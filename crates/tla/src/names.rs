@@ -75,9 +75,9 @@ pub struct RoleNames {
     pub all: String,
     /// The constant with the number of its actors: `ProposerCount`.
     pub count: String,
-    /// The operator for the first values of an actor: `ProposerFirst`.
+    /// The operator for the initial values of an actor: `ProposerFirst`.
     pub first: String,
-    /// The set of all its first values, if some can be chosen: `ProposerFirsts`.
+    /// The set of all its initial values, if some can be chosen: `ProposerFirsts`.
     pub firsts: String,
     /// The action of each rule, by its position: `ProposerPrepare`, `ProposerOnPromise1`.
     pub rules: Vec<String>,
@@ -93,9 +93,9 @@ pub struct RoleNames {
 /// The names for a claim.
 #[derive(Clone, Debug)]
 pub struct ClaimNames {
-    /// That of the claim itself: `agreement`, `acceptor_voted_never_decreases`.
+    /// The name of the claim itself: `agreement`, `acceptor_voted_never_decreases`.
     pub claim: String,
-    /// That of a goal's negation, `no_election`, or of the value to which something never happens;
+    /// The name of a goal's negation, `no_election`, or of the value that a `never` claim watches;
     /// otherwise empty.
     pub other: String,
 }
@@ -133,12 +133,12 @@ pub struct ModuleNames {
 }
 
 impl ModuleNames {
-    /// The names for a role.
+    /// Returns the names for a role.
     pub fn role(&self, role: RoleId) -> &RoleNames {
         &self.roles[usize::from(role.0)]
     }
 
-    /// Names for everything that the module of a program defines.
+    /// Chooses names for everything that the module of a program defines.
     pub fn of(program: &Program) -> ModuleNames {
         let defined = DEFINED.iter().chain(Definition::NAMES).chain(&BOUND);
         let mut taken = Taken(defined.map(|name| (*name).to_string()).collect());
@@ -206,13 +206,13 @@ impl ModuleNames {
         }
     }
 
-    /// The set of all actors.
+    /// Returns the TLA+ expression for the set of all actors.
     pub fn everybody(&self) -> String {
         let all: Vec<&str> = self.roles.iter().map(|role| role.all.as_str()).collect();
         all.join(" \\cup ")
     }
 
-    /// A bound name that is used neither in the module nor in `others`.
+    /// Returns a name for a bound variable that is used neither in the module nor in `in_use`.
     pub fn bound(&self, wanted: &str, others: &[String]) -> String {
         let is_bound = |name: &str| BOUND.contains(&name);
         let numbered = (2..).map(|n| format!("{wanted}{n}"));
@@ -227,7 +227,7 @@ impl ModuleNames {
 struct Taken(BTreeSet<String>);
 
 impl Taken {
-    /// Takes this name, with as many `_` at the end as make it a new one.
+    /// Reserves this name, with as many `_` appended as make it unique.
     fn take(&mut self, wanted: &str) -> String {
         let mut name = wanted.to_string();
         while self.0.contains(&name) {
@@ -270,7 +270,7 @@ fn below_zero(program: &Program, taken: &mut Taken) -> BTreeMap<i32, String> {
     below.into_iter().zip(names).collect()
 }
 
-/// The name that a claim should have: `acceptor_voted_never_decreases`.
+/// Returns the preferred name for a claim: `acceptor_voted_never_decreases`.
 fn claim_name(claim: &Claim) -> String {
     let name = claim.name.replace('.', "_");
     match claim.never() {
@@ -279,8 +279,8 @@ fn claim_name(claim: &Claim) -> String {
     }
 }
 
-/// How the names of the actions of a role's rules should end. If there are several rules for one
-/// message, they are numbered.
+/// Returns the suffix of the action's name for each rule of a role. Several rules for one message
+/// are numbered.
 fn rules(program: &Program, role: &Role) -> Vec<String> {
     let all: Vec<String> = role
         .rules
@@ -307,7 +307,7 @@ fn rules(program: &Program, role: &Role) -> Vec<String> {
     numbered
 }
 
-/// How the names of the actions for messages without effect should end, if there are such actions.
+/// Returns the suffixes of the actions for messages without effect, if there are such actions.
 fn ignores(program: &Program) -> Vec<String> {
     if program.counted_messages() == 0 {
         return Vec::new();

@@ -1,12 +1,11 @@
-//! Turns the registers and locals of a program, which are positions, into names and the terms that
-//! they stand for.
+//! Binds TLA+ names to the locals of a program, which are indices, and to long terms.
 
 use crate::kinds::ValueKind;
 use crate::term::{Binds, LocalTerm, Term, TermScope, Terms, commas, mentions};
 use protocol::program::{BinaryFunction, Expr};
 
 impl Terms<'_> {
-    /// Gives a term a name, if it would be long to write twice.
+    /// Defines a term with `LET` and returns its name, unless it is short enough to repeat.
     pub fn named(&self, wanted: &str, term: &Term, scope: &mut TermScope) -> Term {
         let is_name = scope.lets.iter().any(|(name, _)| *name == term.text);
         if term.is_short() || is_name {
@@ -32,8 +31,8 @@ impl Terms<'_> {
         Term::whole(name)
     }
 
-    /// Makes the names of a quantifier locals while its body is written. Returns the two parts
-    /// before the colon, as in `a, b \in Servers`.
+    /// Adds the variables of a quantifier to the scope. Returns their TLA+ names and their set, as
+    /// in `a, b \in Servers`.
     pub fn quantify(
         &mut self,
         wanted: &[String],
@@ -88,7 +87,7 @@ impl Terms<'_> {
         (names, all)
     }
 
-    /// Removes the locals that [`Terms::quantify`] has added.
+    /// Removes the locals that [`Translator::enter_quantifier`] has added.
     pub fn forget(&self, count: usize, scope: &mut TermScope) {
         let rest = scope.locals.len() - count;
         scope.bound.truncate(scope.bound.len() - count);

@@ -8,7 +8,7 @@ use protocol::program::{LabelId, Rule, Trigger};
 /// The maximum length of a line, in characters, before it is split.
 const WIDTH: usize = 100;
 
-/// A register that gets another value, and a comment on it.
+/// One clause of an `EXCEPT`: a register, its new value, and a comment.
 pub struct Exception {
     /// The name of the register.
     pub name: String,
@@ -19,7 +19,8 @@ pub struct Exception {
 }
 
 impl Terms<'_> {
-    /// The actor's registers afterwards; `forgets` says that a crash has reset them first.
+    /// Renders the conjunct for the actor's new registers, if they change. `is_reset` says that a
+    /// crash has reset them first.
     pub fn change(&self, role: usize, effect: &EffectTerms, forgets: bool) -> Option<String> {
         let holds = &self.names.roles[role].holds;
         let mut sets = Vec::new();
@@ -35,6 +36,7 @@ impl Terms<'_> {
             });
         }
 
+        // 11 is the column of continuation lines: four more than the text of a conjunct.
         let change = match (forgets, sets.is_empty()) {
             (false, true) => return None,
             (true, true) => " ![self] = me]".to_string(),
@@ -48,7 +50,8 @@ impl Terms<'_> {
         Some(format!("{holds}' = [{holds} EXCEPT{change}"))
     }
 
-    /// The condition that a message has an effect, if it may have none: then it stays in flight.
+    /// Renders the condition that a message has an effect, if it may have none: then it stays in
+    /// flight.
     pub fn is_a_step(&self, role: usize, effect: &EffectTerms) -> Option<String> {
         let is_sure = |sending: &SendTerms| {
             let is_always = sending.when.is_empty() && sending.each.is_empty();
@@ -88,7 +91,7 @@ impl Terms<'_> {
         Some(any.join(r" \/ "))
     }
 
-    /// The change to the messages in flight.
+    /// Renders the conjunct for the messages in flight, if they change.
     pub fn network(&self, rule: &Rule, effect: &EffectTerms) -> Option<String> {
         let receives = matches!(rule.trigger, Trigger::Message { .. });
 
@@ -105,6 +108,7 @@ impl Terms<'_> {
             .collect();
 
         let network = &self.names.network;
+        // The numbers are the columns at which the sets of messages begin.
         let text = match effect.sends.as_slice() {
             [] if receives => "Receive(m)".to_string(),
             [] => return None,
@@ -122,7 +126,7 @@ impl Terms<'_> {
         Some(format!("{text}{comments}"))
     }
 
-    /// The set of the messages that are sent, beginning at this column.
+    /// Renders the set of the messages that are sent, beginning at this column.
     fn sent(&self, sending: &SendTerms, column: usize) -> String {
         if let Some(nested) = self.sent_for_each(sending) {
             return nested;
@@ -186,8 +190,8 @@ impl Terms<'_> {
         format!("IF {when}\n{indent}THEN {set}\n{indent}ELSE {{}}")
     }
 
-    /// The same as a set of sets, if one loop depends on another, or if several loops decide
-    /// whether the message is sent.
+    /// Renders the sent messages as a union of sets, if one loop depends on another, or if several
+    /// loops decide whether the message is sent.
     fn sent_for_each(&self, sending: &SendTerms) -> Option<String> {
         let SendTerms {
             whom, when, each, ..
@@ -219,7 +223,7 @@ impl Terms<'_> {
         Some(text)
     }
 
-    /// The variables that stay as they are.
+    /// Renders the conjunct for the variables that do not change, if there are any.
     pub fn unchanged(
         &self,
         role: usize,
@@ -254,7 +258,7 @@ impl Terms<'_> {
     }
 }
 
-/// What follows `EXCEPT`: names, values and comments, on one line if there is only one.
+/// Renders the clauses after `EXCEPT`, on one line if there is only a short one.
 pub fn exceptions(before: &str, sets: &[Exception], column: usize, end: &str) -> String {
     let length = |it: &Exception| it.value.len() + it.comment.len();
     if let [one] = sets

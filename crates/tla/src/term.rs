@@ -9,7 +9,7 @@ use protocol::tree::{Each, Operator};
 use protocol::value::Value;
 use std::collections::BTreeSet;
 
-/// How tightly an expression binds, from loose to tight.
+/// The precedence of a TLA+ expression, from loose to tight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Binds {
     /// `IF`, `\A`: extends as far as possible.
@@ -24,7 +24,7 @@ pub enum Binds {
     Compare,
     /// `\`, which TLA+ does not allow next to `\cup` without brackets.
     Except,
-    /// `\cup`.
+    /// `\cup`, `\o`.
     Join,
     /// `-x`.
     Negate,
@@ -41,12 +41,12 @@ pub enum Binds {
 pub struct Term {
     /// The expression.
     pub text: String,
-    /// How tightly it binds.
+    /// The precedence of its outermost operator.
     pub binds: Binds,
 }
 
 impl Term {
-    /// An expression.
+    /// Creates a term.
     pub fn new(text: impl Into<String>, binds: Binds) -> Term {
         Term {
             text: text.into(),
@@ -54,12 +54,12 @@ impl Term {
         }
     }
 
-    /// An expression that needs no brackets.
+    /// Creates a term that never needs brackets.
     pub fn whole(text: impl Into<String>) -> Term {
         Term::new(text, Binds::Whole)
     }
 
-    /// The expression as a part of another, in brackets if that one binds tighter.
+    /// Returns its text as an operand, in brackets if the outer operator binds tighter.
     pub fn within(&self, other: Binds) -> String {
         if self.binds < other {
             format!("({})", self.text)
@@ -68,7 +68,7 @@ impl Term {
         }
     }
 
-    /// Whether it is short enough to be written twice instead of getting a name.
+    /// Returns whether it is short enough to be written twice instead of getting a name.
     pub fn is_short(&self) -> bool {
         !self.text.contains([' ', '('])
     }
@@ -77,13 +77,13 @@ impl Term {
 /// A value that came with a message, or a quantified actor.
 #[derive(Clone, Debug)]
 pub struct LocalTerm {
-    /// How it is written.
+    /// Its TLA+ expression.
     pub text: String,
     /// Whether it is certainly an actor, and never `none`.
     pub is_actor: bool,
 }
 
-/// What the names in an expression stand for.
+/// The TLA+ expressions for the registers and locals in scope, and the names that are in use.
 #[derive(Clone, Debug, Default)]
 pub struct TermScope {
     /// The current value of each register of the acting role.
@@ -94,7 +94,7 @@ pub struct TermScope {
     pub locals: Vec<LocalTerm>,
     /// The kinds of the registers and locals.
     pub kinds: KindsInScope,
-    /// The names defined with `LET`, with their parameters, and what they stand for.
+    /// The names defined with `LET`, with their parameters, and their definitions.
     pub lets: Vec<(String, String)>,
     /// Other bound names.
     pub bound: Vec<String>,
@@ -105,7 +105,7 @@ pub struct TermScope {
 }
 
 impl TermScope {
-    /// The names that a new one must not have.
+    /// Returns the names that a new one must not have.
     pub fn taken(&self) -> Vec<String> {
         let lets = self
             .lets
@@ -125,13 +125,13 @@ impl TermScope {
     }
 }
 
-/// Whether a name occurs in a text.
+/// Returns whether a name occurs in a text as a whole word.
 pub fn mentions(text: &str, name: &str) -> bool {
     text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_')
         .any(|word| word == name)
 }
 
-/// Texts, separated by commas.
+/// Joins texts with commas.
 pub fn commas(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
     let mut all = String::new();
     for text in texts {
@@ -143,7 +143,7 @@ pub fn commas(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
     all
 }
 
-/// Writes the expressions of a program.
+/// Translates the parts of a program to TLA+, and records which definitions they need.
 pub struct Terms<'a> {
     /// The protocol.
     pub program: &'a Program,
@@ -158,7 +158,7 @@ pub struct Terms<'a> {
 }
 
 impl<'a> Terms<'a> {
-    /// Nothing written yet.
+    /// Creates a translator for a program.
     pub fn new(program: &'a Program) -> Terms<'a> {
         let mut terms = Terms {
             program,
@@ -175,7 +175,7 @@ impl<'a> Terms<'a> {
         terms
     }
 
-    /// Whether a search limits the number of messages on a channel.
+    /// Returns whether a search limits the number of messages on a channel.
     pub fn has_room(&self) -> bool {
         self.program
             .searches
@@ -183,7 +183,7 @@ impl<'a> Terms<'a> {
             .any(|search| search.per_channel.is_some())
     }
 
-    /// An expression.
+    /// Translates an expression.
     pub fn term(&mut self, expr: &Expr, scope: &mut TermScope) -> Term {
         match expr {
             Expr::Value(value) => self.value(value),
@@ -245,7 +245,8 @@ impl<'a> Terms<'a> {
         }
     }
 
-    /// The name of a value that a message carries or, after these, of its sender and its receiver.
+    /// Returns the field name for a value of a message or, after these, for its sender and its
+    /// receiver.
     fn part_of(&self, message: MessageId, part: u8) -> String {
         let carries = self.program.rules().find_map(|rule| match rule.trigger {
             Trigger::Message {
@@ -261,7 +262,7 @@ impl<'a> Terms<'a> {
         parts.swap_remove(part.into())
     }
 
-    /// A record, a field of one, or a table.
+    /// Translates a record, a field of one, or a table.
     fn compound(&mut self, expr: &Expr, scope: &mut TermScope) -> Term {
         match expr {
             Expr::Record(which, values) => {
@@ -289,7 +290,7 @@ impl<'a> Terms<'a> {
         }
     }
 
-    /// An expression that must be an actor: if it may be `none`, TLC will report that.
+    /// Translates an expression that must be an actor. If it is `none`, TLC reports an error.
     pub fn actor(&mut self, expr: &Expr, scope: &mut TermScope) -> String {
         let term = self.term(expr, scope);
         let is_actor = match expr {
@@ -331,6 +332,7 @@ impl<'a> Terms<'a> {
         }
     }
 
+    /// Translates a read of a register. A long value gets a `LET` name, so that it is not repeated.
     fn register(&mut self, at: RegisterId, scope: &mut TermScope) -> Term {
         let at = usize::from(at.0);
         let now = scope.registers[at].clone();
@@ -342,7 +344,7 @@ impl<'a> Terms<'a> {
         scope.registers[at].clone()
     }
 
-    /// A table or a list in which one place has another value.
+    /// Translates a table or a list in which one entry is replaced.
     fn put(&mut self, whole: &Expr, at: &Expr, value: &Expr, scope: &mut TermScope) -> Term {
         let is_list = self.is_list(whole, scope);
         let whole = self.term(whole, scope);
@@ -363,7 +365,7 @@ impl<'a> Terms<'a> {
         Term::whole(format!("[{whole} EXCEPT ![{at}] = {value}]"))
     }
 
-    /// The values of a list, or the members of a set, if they are all written out.
+    /// Translates the elements of a set or list literal. Returns `None` for any other expression.
     fn said(&mut self, expr: &Expr, scope: &mut TermScope) -> Option<Vec<String>> {
         match expr {
             Expr::Value(Value::Set(0) | Value::List(_)) => Some(Vec::new()),
@@ -481,7 +483,7 @@ impl<'a> Terms<'a> {
         self.call(need, &[a, b], scope)
     }
 
-    /// A set or a list that is built from others, or is a part of one.
+    /// Translates a set or a list that is built from others, or is a part of one.
     fn whole_of_parts(
         &mut self,
         function: BinaryFunction,
@@ -545,7 +547,7 @@ impl<'a> Terms<'a> {
         }
     }
 
-    /// The set of the members of a set or a list.
+    /// Translates a set or a list to the set of its members.
     fn set_of(&mut self, expr: &Expr, scope: &mut TermScope) -> String {
         if let Expr::BinaryFunction(BinaryFunction::Range, least, most) = expr {
             let least = self.term(least, scope).within(Binds::Add);
@@ -563,7 +565,7 @@ impl<'a> Terms<'a> {
         format!("{{{list}[n] : n \\in DOMAIN {list}}}")
     }
 
-    /// Whether an expression is a list.
+    /// Returns whether an expression is a list.
     pub fn is_list(&self, expr: &Expr, scope: &TermScope) -> bool {
         kind(expr, &scope.kinds) == ValueKind::List
     }
@@ -632,8 +634,8 @@ impl<'a> Terms<'a> {
         Term::new(format!("{left} {sign} {right}"), binds)
     }
 
-    /// The member of a set or a list for which a number is smallest, or largest. `numbers` is a
-    /// function with the number of each.
+    /// Translates the member of a set or a list whose key is smallest or, with `is_last`, largest.
+    /// `keys` is a TLA+ function from members to keys, already negated for `is_last`.
     fn one_of(
         &mut self,
         is_last: bool,
@@ -651,6 +653,7 @@ impl<'a> Terms<'a> {
             format!("Place({at})")
         };
 
+        // Ties go to the lowest rank, so negating it selects the last member.
         let sign = if is_last { "-" } else { "" };
         let least = format!("Least({numbers}, LAMBDA {at} : {sign}{place})");
         if !is_list || domain.is_range() {
@@ -683,7 +686,7 @@ impl<'a> Terms<'a> {
             return self.one_of(is_last, domain, &numbers, scope);
         }
 
-        // Identical messages count several times.
+        // Messages in flight are a bag, so each counts as often as it has copies.
         let copies = match domain {
             Expr::UnderWay(_) => format!("{}[{names}]", self.term(domain, scope).text),
             _ => String::new(),
@@ -720,7 +723,7 @@ impl<'a> Terms<'a> {
     }
 }
 
-/// Whether a number is certainly positive: TLA+ does not define division by other numbers.
+/// Returns whether a number is certainly positive: TLA+ does not define division by other numbers.
 fn is_above_zero(expr: &Expr) -> bool {
     match expr {
         Expr::Value(Value::Number(number)) => *number > 0,

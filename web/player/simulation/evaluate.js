@@ -92,7 +92,7 @@ const OPERATORS = {
   In: (a, b) => actual(a) && members(b).includes(a),
 };
 
-/** The functions, by their names in crates/protocol/src/program.rs. @type {Functions} */
+/** The functions, by their names in crates/protocol/src/builtin.rs. @type {Functions} */
 export const FUNCTIONS = {
   Count: (a) => asked(a).length,
   Majority: (a) => (asked(a).length >> 1) + 1,

@@ -1,4 +1,4 @@
-//! Turns claims, outcomes and searches into their checked form.
+//! Checks and lowers claims, outcomes and searches.
 
 use crate::analysis::expressions::Scope;
 use crate::analysis::names::{Checker, small};
@@ -24,12 +24,12 @@ const RUNS_MAX: i32 = 100_000_000;
 /// The maximum number of actors of a role in a search.
 const CAST_MAX: i32 = 9;
 
-/// The position of the first local for the members of a set or list, their names, and the set or
+/// A loop of a claim: the index of its first local, the names of its variables, and its set or
 /// list.
 type Domain = (u8, Vec<String>, Expr);
 
 impl Checker {
-    /// The claims of a tree.
+    /// Checks all claims, and returns the valid ones.
     pub fn claims(&mut self, tree: &Tree) -> Vec<Claim> {
         tree.claims
             .iter()
@@ -46,7 +46,7 @@ impl Checker {
             .as_ref()
             .map(|when| self.condition(node, name, when));
         let condition = self.condition(node, name, &node.condition);
-        // After a mistake in one of the two, it has been reported.
+        // Both are checked before either can end this, so that errors in both are reported.
         let (when, condition) = (when.map_or(Some(None), |it| it.map(Some))?, condition?);
         let say = node.say.as_ref().and_then(|text| match node.kind {
             ClaimKind::Never(_) => self.plain_sentence(text),
@@ -64,7 +64,8 @@ impl Checker {
         })
     }
 
-    /// A condition or value of a claim, for each member that the claim names.
+    /// Checks a condition or value of a claim, and wraps it in the loops of the claim's `for`
+    /// clause.
     fn condition(&mut self, node: &ClaimNode, name: &Named, body: &ExprNode) -> Option<Condition> {
         let mut scope = Scope {
             is_claim: true,
@@ -103,7 +104,7 @@ impl Checker {
         })
     }
 
-    /// `never decreases acceptor.highest`: a claim about this register of each acceptor.
+    /// Checks `never decreases acceptor.highest`, a claim about this register of each acceptor.
     fn claim_about_register(&mut self, node: &ClaimNode) -> Option<Claim> {
         let ExprKind::Field(of, name) = &node.condition.kind else {
             return None;
@@ -152,7 +153,8 @@ impl Checker {
         })
     }
 
-    /// The sentence of a claim about steps. The page adds which value has changed, and how.
+    /// Checks the sentence of a `never` claim. It has no values: the page adds which one has
+    /// changed, and how.
     fn plain_sentence(&mut self, text: &Text) -> Option<Vec<TextPart>> {
         if text
             .parts
@@ -167,7 +169,7 @@ impl Checker {
         self.text(text, &mut Scope::default())
     }
 
-    /// The sentence of a claim, which can name the actors that decide it.
+    /// Checks the sentence of a claim, which can name the actors that decide it.
     ///
     /// When an invariant breaks, there are actors for which each `all` at its beginning fails. If
     /// its body is `a or b`, both sides fail, so the same is true of an `all` at the beginning of
@@ -181,7 +183,7 @@ impl Checker {
         text: &Text,
     ) -> Option<Vec<TextPart>> {
         if self.is_mistaken() {
-            // Mistakes in these names are reported only once.
+            // The loops are checked again below, which would report their errors twice.
             return None;
         }
 
@@ -213,7 +215,7 @@ impl Checker {
             };
         }
 
-        // All other members have no name here.
+        // Any other loop variable gets a better error than "unknown name".
         visit::expressions(&checked.body, &mut |expr| {
             if let Expr::Each(_, _, names, ..) = expr {
                 scope.unmet.extend(names.iter().cloned());
@@ -223,7 +225,7 @@ impl Checker {
         self.text(text, &mut scope)
     }
 
-    /// The members that a claim names, each with the position of its first local.
+    /// Checks the `for` clause of a claim, and adds its variables to the scope.
     fn domains(&mut self, each: &tree::Members, scope: &mut Scope) -> Option<Vec<Domain>> {
         let mut domains = Vec::new();
         for (names, domain) in each {
@@ -246,13 +248,13 @@ impl Checker {
         Some(domains)
     }
 
-    /// The positions of a role and its register, by their names.
+    /// Resolves `role.register`.
     pub fn field_of(&self, role: &Named, register: &Named) -> Option<(RoleId, RegisterId)> {
         let role = self.role_called(role)?;
         Some((role, self.register(role, register)?))
     }
 
-    /// The searches of a tree.
+    /// Checks all searches, and returns the valid ones.
     pub fn searches(&self, tree: &Tree) -> Vec<Search> {
         tree.searches
             .iter()
@@ -304,7 +306,7 @@ impl Checker {
         Some(search)
     }
 
-    /// How many actors of each role take part in a search.
+    /// Checks the cast of a search, and returns the number of actors of each role.
     fn searched_cast(&self, search: &tree::SearchNode) -> Option<Vec<u8>> {
         let place = self.place(&search.range);
         let mut cast = vec![0u8; self.roles.len()];
@@ -396,7 +398,7 @@ impl Checker {
         }
     }
 
-    /// The same for losses of messages.
+    /// Reports options about lost messages that make no sense.
     fn report_meaningless_losses(&self, search: &tree::SearchNode, tree: &Tree) {
         let report = |message: &str, help: &str| {
             self.mistake(self.place(&search.range), message, help);
@@ -435,7 +437,7 @@ impl Checker {
         }
     }
 
-    /// The number of random orders or timed runs.
+    /// Checks the number of random orders or timed runs.
     fn count(&self, count: i32, place: &Place) -> u32 {
         if !(1..=RUNS_MAX).contains(&count) {
             let help = format!("write a number from 1 to {RUNS_MAX}");
@@ -445,7 +447,7 @@ impl Checker {
         count.unsigned_abs()
     }
 
-    /// The maximum number of clicks, or of messages on a channel.
+    /// Checks a maximum number of clicks, or of messages on a channel.
     fn bound(&self, most: i32, place: &Place) -> Option<u16> {
         let bound = u16::try_from(most)
             .ok()
@@ -458,8 +460,8 @@ impl Checker {
         bound
     }
 
-    /// The limits of a search, in the order of the program, and the maximum numbers of states and
-    /// of clicks. A limit of the protocol may be called `clicks`, too: then it is meant.
+    /// Returns the limits of a search, in the order of the program, and the maximum numbers of
+    /// states and of clicks. A limit of the protocol that is called `clicks` takes precedence.
     fn numbers(
         &self,
         search: &tree::SearchNode,
@@ -509,7 +511,7 @@ impl Checker {
     }
 }
 
-/// Whether channels keep order where no scene changes it.
+/// Returns whether channels keep order unless a scene changes it.
 fn keeps_order(tree: &Tree) -> bool {
     let is_off = |label: &Option<Label>| label.as_ref().is_some_and(|label| label.is_off);
     tree.keeps_order

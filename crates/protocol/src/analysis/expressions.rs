@@ -1,4 +1,4 @@
-//! Turns expressions as written into checked ones, with positions instead of names.
+//! Type checks expressions, and lowers them to a form with indices instead of names.
 
 use crate::analysis::names::{
     Checker, HasName, KnownRecord, copies, impl_has_name, position, small, texts,
@@ -19,29 +19,29 @@ pub struct Scope {
     pub role: Option<RoleId>,
     /// Values from the message and quantified names.
     pub locals: Vec<Local>,
-    /// Names for what messages under way carry, their senders and receivers.
+    /// Names that patterns bind to the values, senders and receivers of messages in flight.
     pub carried: Vec<Part>,
-    /// How many of these are quantified.
+    /// The number of nested loop variables.
     pub depth: usize,
-    /// In an action that tells each receiver any of several values: where they stand, and their
-    /// type. The first local says who is told what.
+    /// In an action that sends each receiver any of several values: the range of that `any of`, and
+    /// its type. The first local is the table with the value for each receiver.
     pub lie: Option<(Range<usize>, TypeId)>,
-    /// In an action that chooses one of several values, `x = any of others`: where they stand, and
-    /// their type. The first local is the one that is chosen.
+    /// In an action that chooses one of several values, `x = any of others`: the range of that
+    /// `any of`, and its type. The first local is the chosen value.
     pub choice: Option<(Range<usize>, TypeId)>,
-    /// Whether it belongs to an action that can look at the registers of others.
+    /// Whether it belongs to an action that may read the registers of other actors.
     pub can_look: bool,
-    /// Whether it does.
+    /// Whether it does read them.
     pub looks: bool,
     /// The actions of the role.
     pub actions: Vec<KnownAction>,
     /// Whether it belongs to a claim, which has no `self`.
     pub is_claim: bool,
-    /// In the sentence of a claim: names that the claim uses, but that may not refer to an actor.
+    /// In the sentence of a claim: the claim's loop variables, of which some may have no witness.
     pub unmet: Vec<String>,
 }
 
-/// A name for a value.
+/// A local variable.
 #[derive(Clone, Debug)]
 pub struct Local {
     /// The name.
@@ -53,7 +53,7 @@ pub struct Local {
 }
 
 impl Local {
-    /// A name for a value about which only this is known.
+    /// Creates a local whose role is not known.
     pub fn of(name: &Named, holds: TypeId) -> Local {
         Local {
             name: name.clone(),
@@ -63,12 +63,12 @@ impl Local {
     }
 }
 
-/// A name for a part of a message under way.
+/// A name that a pattern binds to a part of a message in flight.
 #[derive(Clone, Debug)]
 pub struct Part {
     /// The name.
     pub name: Named,
-    /// The part.
+    /// The expression that reads the part.
     pub value: Expr,
     /// Its type.
     pub holds: TypeId,
@@ -79,23 +79,23 @@ pub struct Part {
 pub struct KnownAction {
     /// Its name.
     pub name: Named,
-    /// Its position among the rules of the role.
+    /// Its index among the rules of the role.
     pub at: u8,
-    /// Whether it waits for time.
+    /// Whether it has a timer, `after …`.
     pub waits: bool,
 }
 
 impl_has_name!(Local, Part, KnownAction);
 
-/// The local for the current receiver of a message that tells each of them something else. No name
-/// in a protocol contains a space.
+/// The hidden local for the current receiver of a message that differs for each of them. It cannot
+/// clash, because no name in a protocol contains a space.
 pub const RECEIVER: &str = "each receiver";
 /// The maximum number of quantified names in a claim at the same time.
 const QUANTIFIED_MAX: usize = 6;
 /// The same for a rule. Each name may stand for 62 actors or 32 values, so a higher limit would
 /// allow rules that take too long.
 const QUANTIFIED_IN_RULES_MAX: usize = 3;
-/// An expression and its type; `None` after mistakes.
+/// A lowered expression and its type; `None` after an error.
 type Checked = Option<(Expr, TypeId)>;
 
 impl Checker {
@@ -107,7 +107,7 @@ impl Checker {
         Some(checked)
     }
 
-    /// Checks an expression that must have the same type as something else.
+    /// Checks a value that is stored or sent, and unifies its type with `expected`.
     pub fn same(&mut self, wanted: TypeId, expr: &ExprNode, scope: &mut Scope) -> Option<Expr> {
         let (checked, holds) = self.expression(expr, scope)?;
         let place = self.place(&expr.range);
@@ -121,7 +121,7 @@ impl Checker {
         Some(checked)
     }
 
-    /// Checks an expression and finds its type.
+    /// Checks an expression and infers its type.
     pub fn expression(&mut self, expr: &ExprNode, scope: &mut Scope) -> Checked {
         let place = self.place(&expr.range);
         match &expr.kind {
@@ -180,7 +180,7 @@ impl Checker {
         }
     }
 
-    /// What an action tells the current receiver, `any of 0 to 1`.
+    /// Lowers an `any of` to the value that the action has chosen, or reports that it is misplaced.
     fn told(&mut self, range: &Range<usize>, scope: &Scope) -> Checked {
         if let Some((_, of)) = scope.choice.as_ref().filter(|(choice, _)| choice == range) {
             return Some((Expr::Local(0), *of));
@@ -216,7 +216,7 @@ impl Checker {
         self.mistake(self.place(range), message, help).none()
     }
 
-    /// Messages under way, as a list that can only be counted or gone through.
+    /// Checks a pattern for messages in flight, which can only be counted or looped over.
     fn under_way(&mut self, message: &MessageNode, range: &Range<usize>, scope: &Scope) -> Checked {
         let place = self.place(range);
         if !scope.is_claim {
@@ -249,8 +249,7 @@ impl Checker {
         Some((messages, self.types.known(Type::Number, place)))
     }
 
-    /// Makes names stand for what the message that is the next local carries, its sender and its
-    /// receiver.
+    /// Binds the names of a pattern to the parts of the message that will be the next local.
     fn name_parts(
         &mut self,
         message: &MessageNode,
@@ -281,7 +280,7 @@ impl Checker {
         Some(())
     }
 
-    /// A set or a list whose members are written out, or a part of a list.
+    /// Checks a set or list literal, a suffix of a list, or a range.
     fn several(&mut self, kind: &ExprKind, place: Place, scope: &mut Scope) -> Checked {
         match kind {
             ExprKind::Set(members) => {
@@ -324,6 +323,7 @@ impl Checker {
         }
     }
 
+    /// Resolves a name. Inner scopes come first: locals, registers, roles, limits, words.
     fn name(&mut self, name: &Named, scope: &Scope) -> Checked {
         let place = self.place(&name.range);
 
@@ -395,7 +395,7 @@ impl Checker {
         self.unknown_value(name, &all, scope.role).none()
     }
 
-    /// `a.request` in a claim, or a field of a record.
+    /// Checks a field of a record, or a register of another actor: `a.request`.
     fn field(&mut self, of: &ExprNode, field: &Named, scope: &mut Scope) -> Checked {
         if let ExprKind::Name(name) = &of.kind
             && !self.is_value(name, scope)
@@ -417,6 +417,8 @@ impl Checker {
 
         let which = match self.types.get(holds) {
             Some(Type::Record(which)) => which,
+            // The type may still become known in the first pass. In the second, a field that only
+            // one record has decides it.
             None if !self.may_guess => return Some((record, self.types.unknown())),
             None if self.records.iter().filter(|it| has_it(it)).count() == 1 => {
                 let which = self.records.iter().position(has_it).and_then(small)?;
@@ -462,8 +464,8 @@ impl Checker {
         Some((value, *holds))
     }
 
-    /// The role of an actor whose register is read. If the text does not show it, as for an actor
-    /// that a register holds, it is the only role with such a register.
+    /// Returns the role of an actor whose register is read. If the syntax does not determine it, as
+    /// for an actor that a register holds, it is the only role with such a register.
     fn role_with(&self, actor: &Expr, register: &Named, scope: &Scope) -> Option<RoleId> {
         if let Some(role) = role_of(actor, scope) {
             return Some(role);
@@ -497,8 +499,7 @@ impl Checker {
         self.mistake(place, message, help).none()
     }
 
-    /// Reports a name in the sentence of a claim that may not refer to an actor. Returns whether it
-    /// is one.
+    /// Reports a name in the sentence of a claim that may have no witness. Returns whether it did.
     fn is_unmet(&self, name: &Named, scope: &Scope) -> bool {
         let is_unmet = scope.unmet.contains(&name.text);
         if is_unmet {
@@ -512,7 +513,7 @@ impl Checker {
         is_unmet
     }
 
-    /// Whether a name stands for a value.
+    /// Returns whether a name is a local, a binding of a pattern or a register.
     fn is_value(&self, name: &str, scope: &Scope) -> bool {
         let is_register = |role: RoleId| position(&self.roles[role].1, name).is_some();
         position(&scope.locals, name).is_some()
@@ -541,7 +542,7 @@ impl Checker {
         self.mistake(self.place(&of.range), message, help)
     }
 
-    /// `log[2]`, `next[f]`.
+    /// Checks `log[2]` or `next[f]`.
     fn item(
         &mut self,
         whole: &ExprNode,
@@ -558,7 +559,7 @@ impl Checker {
         Some((BinaryFunction::Item.of(whole, at), of))
     }
 
-    /// The type of a place in a list or a table, whose key must be a number or an actor.
+    /// Returns the type of an entry of a list or a table, and checks the type of its key.
     pub fn place_of(
         &mut self,
         whole: TypeId,
@@ -592,6 +593,7 @@ impl Checker {
         Some(of)
     }
 
+    /// Checks `name(…)`: a record, an actor of a role, or a built-in function, in this order.
     fn call(
         &mut self,
         name: &Named,
@@ -646,7 +648,7 @@ impl Checker {
         self.mistake(span.clone(), message, help).none()
     }
 
-    /// `entry(1, v)`.
+    /// Checks a record constructor: `entry(1, v)`.
     fn made(
         &mut self,
         which: usize,
@@ -719,7 +721,7 @@ impl Checker {
         Some((call, self.types.known(result, span)))
     }
 
-    /// `count(votes)`, also of messages under way.
+    /// Checks `count(votes)`, which also counts messages in flight.
     fn count_of(&mut self, all: &ExprNode, place: Place, scope: &mut Scope) -> Checked {
         if let ExprKind::UnderWay(message) = &all.kind {
             let (all, number) = self.under_way(message, &all.range, scope)?;
@@ -732,7 +734,7 @@ impl Checker {
         Some((Function::Count.of(counted), number))
     }
 
-    /// The first or the last value of a list, or member of a set.
+    /// Checks `first(x)` or `last(x)`, of a list or of a set.
     fn end_of(
         &mut self,
         function: Function,
@@ -744,6 +746,8 @@ impl Checker {
         let (whole, holds) = self.expression(argument, scope)?;
 
         if self.types.get(holds) == Some(Type::Set) {
+            // This lowers to `first(a in set by 0)`: all keys tie, so the order of the actors
+            // decides.
             let at = small(scope.locals.len())?;
             let all_alike = Box::new(Expr::Value(Value::Number(0)));
             let names = vec!["a".to_string()];
@@ -801,8 +805,8 @@ impl Checker {
         Some((checked, self.types.known(gives, place)))
     }
 
-    /// Operators on sets, lists or numbers: `a in acceptors`, `v in log`; `servers - a`, `servers -
-    /// asked`, `n - 1`; `asked + a`, `asked + others`, `log + more`, `n + 1`.
+    /// Checks the operators that are overloaded for sets, lists and numbers: `a in acceptors`,
+    /// `v in log`; `servers - a`, `servers - asked`, `n - 1`; `asked + a`, `log + more`, `n + 1`.
     fn of_several(
         &mut self,
         operator: Operator,
@@ -827,6 +831,8 @@ impl Checker {
                 self.types.same(of, of_left, &left_place);
                 (IsIn, self.types.known(Type::Truth, place))
             }
+            // The first pass must not constrain types that it does not know yet. Its expressions
+            // are thrown away, so any function will do.
             (Operator::In, (_, None)) if !self.may_guess => {
                 (IsIn, self.types.known(Type::Truth, place))
             }
@@ -862,7 +868,7 @@ impl Checker {
         Some((function.of(left, right), gives))
     }
 
-    /// A quantifier, count or sum over one or several sets or lists.
+    /// Checks a quantifier, count or sum over one or several sets or lists.
     fn each(
         &mut self,
         each: Each,
@@ -913,7 +919,8 @@ impl Checker {
         Some((each, gives))
     }
 
-    /// Makes names stand for the members of a set or a list, and returns that set or list.
+    /// Adds loop variables for the members of a set or a list to the scope, and returns that set or
+    /// list.
     pub fn go_through(
         &mut self,
         names: &[Named],
@@ -950,7 +957,7 @@ impl Checker {
         Some(all)
     }
 
-    /// Checks a set or a list that something goes through.
+    /// Checks the set or list of a loop.
     fn domain(&mut self, domain: &ExprNode, scope: &mut Scope) -> Option<Domain> {
         let place = self.place(&domain.range);
         match &domain.kind {
@@ -993,7 +1000,7 @@ impl Checker {
         }
     }
 
-    /// Checks a text, in which values can have any type except conditions.
+    /// Checks a string literal, whose values can have any type except conditions.
     pub fn text(&mut self, text: &Text, scope: &mut Scope) -> Option<Vec<TextPart>> {
         let mut parts = Vec::new();
 
@@ -1011,12 +1018,12 @@ impl Checker {
     }
 }
 
-/// A set or a list that something goes through.
+/// The checked set or list of a loop.
 struct Domain {
     all: Expr,
     /// The type of its members.
     holds: TypeId,
-    /// The role of its members, if the text shows it.
+    /// The role of its members, if the syntax determines it.
     role: Option<RoleId>,
 }
 
@@ -1031,7 +1038,7 @@ fn instantiate_type(declared: ValueType, element: TypeId) -> Type {
     }
 }
 
-/// The role of an actor, if the text shows it.
+/// Returns the role of an actor, if the syntax determines it.
 fn role_of(actor: &Expr, scope: &Scope) -> Option<RoleId> {
     match actor {
         Expr::Me => scope.role,

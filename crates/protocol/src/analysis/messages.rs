@@ -9,10 +9,10 @@ use crate::value::Value;
 use crate::visit;
 use diagnostic::{Diagnostic, Place, suggest};
 
-/// A place where a message is sent.
+/// A `send` statement.
 struct Sending {
     message: MessageId,
-    /// The role that it goes to, if the text shows it.
+    /// The role that it goes to, if the syntax determines it.
     to: Option<RoleId>,
     place: Place,
 }
@@ -109,7 +109,7 @@ fn unknown(
         .find(|(text, _)| Some(*text) == near)
         .map(|(_, at)| *at);
 
-    // If nobody sends the similar message either, the mistake may be in its rule.
+    // If nobody sends the similar message either, the typo may be in its rule.
     let unsent = meant.filter(|meant| sendings.iter().all(|it| it.message != *meant));
     let rule = unsent.and_then(|unsent| program.rules().find(|rule| rule.is_for(unsent)));
 
@@ -130,13 +130,14 @@ fn unknown(
     meant
 }
 
-/// The roles that have a rule for a message.
+/// Returns the indices of the roles that have a rule for a message.
 fn handlers(program: &Program, message: MessageId) -> Vec<usize> {
     (0..program.roles.len())
         .filter(|role| program.roles[*role].rules_for(message).next().is_some())
         .collect()
 }
 
+/// Reports a rule for a message that nobody sends, unless it is among the `misspelled` ones.
 fn unsent(
     program: &Program,
     rule: &Rule,
@@ -183,7 +184,7 @@ fn unreachable(program: &Program, before: &[Rule], rule: &Rule, names: &Checker)
     }
 }
 
-/// Whether two rules are for the same message, or both for a restart.
+/// Returns whether two rules are for the same message, or both for a restart.
 fn are_for_the_same(one: &Trigger, other: &Trigger) -> bool {
     match (one, other) {
         (Trigger::Message { message: a, .. }, Trigger::Message { message: b, .. }) => a == b,
@@ -192,7 +193,7 @@ fn are_for_the_same(one: &Trigger, other: &Trigger) -> bool {
     }
 }
 
-/// Whether a rule has a guard in every scene.
+/// Returns whether a rule has a guard that is not `off`.
 fn is_guarded(program: &Program, rule: &Rule) -> bool {
     rule.guards.iter().any(|guard| {
         !guard
@@ -268,7 +269,7 @@ fn idle_words(program: &Program, names: &Checker) {
     }
 }
 
-/// Marks the words that a value may be.
+/// Marks the words that a value may be, or contain.
 fn words(value: &Expr, used: &mut [bool]) {
     match value {
         Expr::Value(Value::Word(word)) => used[usize::from(*word)] = true,

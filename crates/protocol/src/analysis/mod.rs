@@ -1,7 +1,7 @@
-//! Turns the tree of a protocol into a program, or into all of its mistakes.
+//! Resolves names, checks types, and lowers the AST of a protocol to a program.
 //!
-//! [`names::Checker`] knows every name and collects the mistakes; each file beside it adds its own
-//! checks.
+//! [`names::Analyzer`] holds the symbol tables and collects the errors; the other files of this
+//! folder add their checks to it.
 
 mod claims;
 mod expressions;
@@ -20,11 +20,11 @@ use crate::tree::{RuleHead, Tree};
 use diagnostic::{Diagnostic, Diagnostics, Source};
 use std::sync::Arc;
 
-/// Checks a protocol.
+/// Checks a protocol and lowers it to a program.
 ///
 /// # Errors
 ///
-/// All mistakes in it.
+/// All errors in it.
 pub fn check(source: &Arc<Source>, tree: &Arc<Tree>) -> Result<Program, Diagnostics> {
     if tree.roles.is_empty() {
         let place = source.place(0..0);
@@ -35,6 +35,7 @@ pub fn check(source: &Arc<Source>, tree: &Arc<Tree>) -> Result<Program, Diagnost
     }
 
     let mut checker = Checker::of(source, tree);
+    // Rules cannot be checked against declarations that have errors.
     if checker.is_mistaken() {
         return Err(checker.into_diagnostics());
     }
@@ -51,7 +52,7 @@ pub fn check(source: &Arc<Source>, tree: &Arc<Tree>) -> Result<Program, Diagnost
     }
 }
 
-/// What the names of a protocol stand for, even if there are mistakes in it.
+/// Resolves the names of a protocol, even if it has errors.
 pub fn uses(source: &Arc<Source>, tree: &Arc<Tree>) -> Vec<Use> {
     if !(1..=ROLES_MAX).contains(&tree.roles.len()) {
         return Vec::new();
@@ -62,7 +63,7 @@ pub fn uses(source: &Arc<Source>, tree: &Arc<Tree>) -> Vec<Use> {
 }
 
 impl Checker {
-    /// The labels of lines that only some scenes have.
+    /// Returns the labels of lines that only some scenes have.
     fn off(&self) -> Vec<LabelId> {
         self.labels
             .iter()
@@ -72,11 +73,11 @@ impl Checker {
             .collect()
     }
 
-    /// The program for a tree; it is usable only if there are no mistakes.
+    /// Checks the AST and lowers it. The program is usable only if there are no errors.
     fn program(&mut self, tree: &Arc<Tree>) -> Program {
         // The type of a value in a message may become clear only where the message is sent, further
         // down. So rules are checked twice: first to collect the types that are certain, then for
-        // everything else, and for mistakes.
+        // everything else, and for errors.
         self.checked_roles(tree);
         self.begin_again();
         let mut roles = self.checked_roles(tree);
@@ -151,7 +152,7 @@ impl Checker {
     }
 }
 
-/// What the first rule for a message calls the values that it carries.
+/// Returns the names that the first rule for a message gives to its values.
 fn carried(tree: &Tree, message: &str) -> Vec<String> {
     let mut rules = tree.roles.iter().flat_map(|role| &role.rules);
     let names = rules.find_map(|rule| match &rule.head {

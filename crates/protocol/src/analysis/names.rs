@@ -1,4 +1,4 @@
-//! Collects every name of a protocol: what it stands for, and where it was first used.
+//! The symbol tables of a protocol: declares names, resolves them, and reports errors about them.
 
 use crate::analysis::types::{Names, TypeId, Types};
 use crate::analysis::uses::Noted;
@@ -13,7 +13,8 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The words besides [`STATEMENTS`] that cannot be used as names.
+/// The words besides [`STATEMENT_KEYWORDS`] that cannot be used as names. Adding one would break
+/// the protocols that use it, so newer keywords and functions are not reserved.
 const RESERVED: [&str; 31] = [
     "role",
     "record",
@@ -62,7 +63,7 @@ pub const ROLES_MAX: usize = 8;
 pub const NAMES_MAX: usize = 64;
 /// The maximum number of fields in a record.
 const FIELDS_MAX: usize = 6;
-/// The maximum number of words and of labels in a protocol: their positions must fit into a byte.
+/// The maximum number of words and of labels in a protocol: their indices must fit into a byte.
 const SMALL_MAX: usize = 256;
 
 /// A register whose type is being inferred.
@@ -97,9 +98,9 @@ pub struct KnownRecord {
     pub fields: Vec<(Named, TypeId)>,
 }
 
-/// Something that an author has given a name.
+/// A declaration with a name.
 pub trait HasName {
-    /// That name.
+    /// Returns the name.
     fn name(&self) -> &Named;
 }
 
@@ -130,30 +131,30 @@ pub(crate) use impl_has_name;
 impl_has_name!(KnownRegister, KnownMessage, KnownRecord);
 impl_has_name!(Label, RecordNode, RegisterNode, RoleNode);
 
-/// The position of what has this name.
+/// Returns the index of the item with this name.
 pub fn position<T: HasName>(all: &[T], name: &str) -> Option<usize> {
     all.iter().position(|it| it.name().text == name)
 }
 
-/// The names of all of them.
+/// Returns the names of the items, with their ranges.
 pub fn names<T: HasName>(all: &[T]) -> Vec<&Named> {
     all.iter().map(HasName::name).collect()
 }
 
-/// Copies of their names.
+/// Returns the names of the items as owned strings.
 pub fn copies<T: HasName>(all: &[T]) -> Vec<String> {
     texts(all).map(String::from).collect()
 }
 
-/// The same as texts.
+/// Iterates over the names of the items.
 pub fn texts<T: HasName>(all: &[T]) -> impl Iterator<Item = &str> + Clone {
     all.iter().map(|it| it.name().text.as_str())
 }
 
-/// All names of a protocol.
+/// The state of semantic analysis: symbol tables, inferred types and diagnostics.
 #[derive(Debug)]
 pub struct Checker {
-    /// The protocol's text.
+    /// The source of the protocol.
     pub source: Arc<Source>,
     /// The roles, with their registers.
     pub roles: Vec<(Named, Vec<KnownRegister>)>,
@@ -165,7 +166,7 @@ pub struct Checker {
     pub records: Vec<KnownRecord>,
     /// The messages, in the order of their first use.
     pub messages: Vec<KnownMessage>,
-    /// The message that tells of a crash, if a rule is for it.
+    /// The message that notifies of a crash, if there is a rule for it.
     pub crash: Option<MessageId>,
     /// Whether a claim asks what is under way.
     pub asks_of_messages: bool,
@@ -177,16 +178,16 @@ pub struct Checker {
     pub labels: Vec<Label>,
     /// All types.
     pub types: Types,
-    /// Whether everything that determines types has been seen, so that the rest may be guessed.
+    /// Whether this is the second pass, in which types that are still unknown get defaults.
     pub may_guess: bool,
-    /// All mistakes except those about types. Methods can add mistakes through a shared reference.
+    /// All errors except type errors. The cell lets methods report through a shared reference.
     diagnostics: RefCell<Diagnostics>,
-    /// What names stand for.
+    /// The resolved names, for editors.
     pub noted: RefCell<Noted>,
 }
 
 impl Checker {
-    /// Collects the names that a tree declares.
+    /// Creates an analyzer with the declarations of an AST.
     pub fn of(source: &Arc<Source>, tree: &Tree) -> Checker {
         let plurals: Vec<String> = tree.roles.iter().map(all_of).collect();
         let called = Names {
@@ -219,7 +220,7 @@ impl Checker {
         checker
     }
 
-    /// Adds what a tree declares, and reports names that cannot be used.
+    /// Adds the declarations of an AST, and reports names that cannot be used.
     fn declare(&mut self, tree: &Tree) {
         for role in &tree.roles {
             self.role(role);
@@ -246,7 +247,7 @@ impl Checker {
         self.clashes(&tree.roles);
     }
 
-    /// Reports a mistake, and how to correct it.
+    /// Reports an error, with help on how to correct it.
     pub fn mistake(
         &self,
         place: Place,
@@ -256,7 +257,7 @@ impl Checker {
         self.report(Diagnostic::mistake(place, message).help(help))
     }
 
-    /// Reports what does not go together with something else in the text, and says what that is.
+    /// Reports an error that involves a second range, which gets `other_label`.
     pub fn conflict(
         &self,
         at: &Range<usize>,
@@ -269,43 +270,43 @@ impl Checker {
         self.report(mistake.also(self.place(other), what).help(help))
     }
 
-    /// Reports a mistake that says more.
+    /// Adds a diagnostic.
     pub fn report(&self, mistake: Diagnostic) -> Unreadable {
         self.diagnostics.borrow_mut().push(mistake);
         Unreadable
     }
 
-    /// A range of the text as a place.
+    /// Returns the span for a range of the source.
     pub fn place(&self, range: &Range<usize>) -> Place {
         self.source.place(range.clone())
     }
 
-    /// Remembers that `name` is the name of what is declared at `declared`.
+    /// Records that `name` refers to the declaration at `declared`.
     pub fn note(&self, kind: &'static str, name: &Named, declared: &Range<usize>) {
-        // Some names do not stand in the text, such as the one for the receiver of a lie.
+        // Hidden names, such as that of the current receiver, do not occur in the source.
         if self.source.text[name.range.clone()] == name.text {
             self.noted.borrow_mut().note(kind, &name.range, declared);
         }
     }
 
-    /// Remembers the type of the value that `name` declares.
+    /// Records the type of the value that `name` declares.
     pub fn note_type(&self, name: &Named, holds: TypeId) {
         self.noted.borrow_mut().note_type(name, holds);
     }
 
-    /// Whether there are any mistakes so far.
+    /// Returns whether there are any errors so far.
     pub fn is_mistaken(&self) -> bool {
         any_mistake(&self.diagnostics.borrow()) || any_mistake(&self.types.diagnostics)
     }
 
-    /// All mistakes.
+    /// Returns all diagnostics.
     pub fn into_diagnostics(self) -> Diagnostics {
         let mut diagnostics = self.types.diagnostics;
         diagnostics.extend(self.diagnostics.into_inner());
         diagnostics
     }
 
-    /// Forgets mistakes and labels, but keeps what is known about types.
+    /// Discards the errors and labels of the first pass, but keeps the inferred types.
     pub fn begin_again(&mut self) {
         self.diagnostics.get_mut().clear();
         self.labels.clear();
@@ -399,7 +400,7 @@ impl Checker {
         }
     }
 
-    /// Reports, once, that there are more of something than fit into a byte.
+    /// Reports, once, that there are more of something than a byte can index.
     fn too_many(&self, what: &str, count: usize, at: &Range<usize>) {
         if count == SMALL_MAX + 1 {
             let message = format!("more than {SMALL_MAX} {what}");
@@ -421,7 +422,7 @@ impl Checker {
         }
     }
 
-    /// Reports a name that one of `others` has, too.
+    /// Reports a name that is also among `others`.
     pub fn already_defined(&self, name: &Named, others: &[&Named]) {
         if let Some(other) = others.iter().find(|other| other.text == name.text) {
             let message = format!("`{}` is already defined", name.text);
@@ -430,7 +431,7 @@ impl Checker {
         }
     }
 
-    /// Reports names that are reserved, used twice, or too many.
+    /// Records declarations, and reports names that are reserved, duplicated or too many.
     pub fn distinct(&self, what: &'static str, all: &[&Named], max: usize) {
         for (nth, name) in all.iter().enumerate() {
             self.reserved(what, name);
@@ -457,7 +458,7 @@ impl Checker {
         }
     }
 
-    /// The position of a role by its name in the singular; reports unknown names.
+    /// Resolves the singular name of a role, and reports an unknown one.
     pub fn role_called(&self, name: &Named) -> Option<RoleId> {
         let Some(at) = position(&self.roles, &name.text) else {
             return self.unknown("role", name, texts(&self.roles)).none();
@@ -466,7 +467,7 @@ impl Checker {
         small(at).map(RoleId)
     }
 
-    /// The position of a role by its plural, `acceptors`; reports unknown names.
+    /// Resolves the plural of a role, `acceptors`, and reports an unknown one.
     pub fn role_of_all(&self, name: &Named) -> Option<RoleId> {
         let role = self.plural(name);
         if role.is_none() {
@@ -475,7 +476,7 @@ impl Checker {
         role
     }
 
-    /// The position of the role with this plural.
+    /// Returns the role with this plural, and records the use.
     pub fn plural(&self, name: &Named) -> Option<RoleId> {
         let (text, all) = (&name.text, || texts(&self.roles).zip(&self.plurals));
         // Protocols of earlier versions may use `processes` for something else, and say `processs`.
@@ -495,7 +496,7 @@ impl Checker {
         small(role).map(RoleId)
     }
 
-    /// The position of a register by its name; reports unknown names.
+    /// Resolves the name of a register, and reports an unknown one.
     pub fn register(&self, role: RoleId, name: &Named) -> Option<RegisterId> {
         let (role, registers) = &self.roles[role];
         if let Some(at) = position(registers, &name.text) {
@@ -517,15 +518,17 @@ impl Checker {
             .none()
     }
 
-    /// The type of a register.
+    /// Returns the type of a register.
     pub fn holds(&self, role: RoleId, register: RegisterId) -> TypeId {
         self.roles[role].1[usize::from(register.0)].holds
     }
 
-    /// The position of a label. If it was used before, it belongs to another line of the same idea.
+    /// Returns the ID of a label, and declares it at its first use. Several lines can share a
+    /// label.
     pub fn label(&mut self, label: Option<&Label>) -> Option<LabelId> {
         let label = label?;
         let Named { text, range } = &label.name;
+        // The range of a label includes the `@`, which a rename must leave alone.
         let name = Named {
             text: text.clone(),
             range: range.start + 1..range.end,
@@ -555,7 +558,7 @@ impl Checker {
         small(at)
     }
 
-    /// A hint if `name` seems to be meant as the plural of a role, but is not: `processes`.
+    /// Returns help if `name` seems to be meant as the plural of a role, but is not: `processes`.
     fn otherwise_called(&self, name: &str) -> Option<String> {
         let is_meant = |role: &str, all: &str| {
             let ending = name.strip_prefix(role).unwrap_or_default();
@@ -627,19 +630,20 @@ impl Checker {
     }
 }
 
-/// A position as the program stores it. A position that does not fit has been reported already.
+/// Narrows an index to the byte that the program stores. An index that does not fit has been
+/// reported already.
 pub fn small(at: usize) -> Option<u8> {
     u8::try_from(at).ok()
 }
 
-/// The plural of a role in a protocol.
+/// Returns the explicit plural of a role, or else the default one.
 pub fn all_of(role: &RoleNode) -> String {
     role.plural
         .as_ref()
         .map_or_else(|| plural(&role.name.text), |said| said.text.clone())
 }
 
-/// The default plural of a role: `acceptors`, `replicas`, `entries`, `keys`, `processes`.
+/// Returns the default plural of a role: `acceptors`, `entries`, `keys`, `processes`.
 pub fn plural(role: &str) -> String {
     let is_hissed = ["s", "x", "z", "ch", "sh"]
         .iter()
@@ -656,7 +660,7 @@ pub fn plural(role: &str) -> String {
     }
 }
 
-/// The default plural of earlier versions, which protocols and translations may still use:
+/// Returns the default plural of earlier versions, which protocols and translations may still use:
 /// `processs`, `keies`.
 pub fn former_plural(role: &str) -> String {
     match role.strip_suffix('y') {

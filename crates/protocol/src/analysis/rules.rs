@@ -1,4 +1,4 @@
-//! Turns the registers and rules of a role into their checked form.
+//! Checks and lowers the registers and rules of a role.
 
 use crate::analysis::expressions::{KnownAction, Local, RECEIVER, Scope};
 use crate::analysis::names::{
@@ -19,7 +19,7 @@ use diagnostic::{Place, counted, suggest};
 
 /// The maximum wait of an action, in milliseconds.
 const AFTER_MAX: i32 = 60_000;
-/// The name of the message that tells of a crash.
+/// The name of the message that notifies of a crash.
 const CRASH: &str = "crash_of";
 /// The maximum number of values in a message.
 const CARRIES_MAX: usize = 8;
@@ -29,7 +29,7 @@ const LOCALS_MAX: usize = 16;
 const RULES_MAX: usize = 64;
 
 impl Checker {
-    /// Checks the role at position `nth`.
+    /// Checks the registers and rules of a role.
     pub fn checked_role(&mut self, nth: RoleId, role: &RoleNode) -> Role {
         let mut registers = Vec::new();
         for (at, register) in role.registers.iter().enumerate() {
@@ -53,7 +53,8 @@ impl Checker {
             rules.extend(self.rule(nth, role, rule));
         }
 
-        // An action with the name of the register chooses its first value.
+        // A register with `any of` gets a generated action of the same name, which chooses its
+        // initial value.
         for open in role.registers.iter().filter(|it| it.any_of.is_some()) {
             let Named { text, range } = &open.name;
 
@@ -109,7 +110,7 @@ impl Checker {
         })
     }
 
-    /// The first value of a register with this type.
+    /// Checks the initial value of a register.
     fn first_value(&mut self, register: &RegisterNode, holds: TypeId) -> Option<Expr> {
         let (role, all) = match (&register.each, &register.any_of) {
             (None, None) => return self.same(holds, &register.first, &mut Scope::default()),
@@ -118,7 +119,7 @@ impl Checker {
             (Some(role), Some(all)) => (role, all),
         };
 
-        // Its type is known all the same, so that the rules can be checked.
+        // This is an error, but its type is still inferred, so that the rules can be checked.
         let mut scope = Scope::default();
         let role = self.role_called(role);
         let domain = self.go_through(std::slice::from_ref(&register.name), all, &mut scope);
@@ -157,7 +158,7 @@ impl Checker {
         self.mistake(self.place(&label.name.range), message, help);
     }
 
-    /// The first of several values with which a register may begin.
+    /// Checks `any of …` as an initial value, and lowers it to the first of these values.
     fn any_of(&mut self, name: &Named, all: &ExprNode, holds: TypeId) -> Option<Expr> {
         let mut scope = Scope::default();
         let checked = self.go_through(std::slice::from_ref(name), all, &mut scope)?;
@@ -166,7 +167,7 @@ impl Checker {
         Some(Function::First.of(checked))
     }
 
-    /// The first value of a register with a place for each actor of a role.
+    /// Checks the initial value of a register with an entry for each actor of a role.
     fn table(&mut self, role: &Named, node: &RegisterNode, holds: TypeId) -> Option<Expr> {
         let role = self.role_called(role)?;
         let of = self.types.unknown();
@@ -185,6 +186,7 @@ impl Checker {
             ..Scope::default()
         };
         let trigger = self.trigger(&rule.head, &rule.body, &mut scope);
+        // Hidden locals have a space in their names, which the TLA+ export could not use.
         let locals = texts(&scope.locals)
             .map(|name| name.replace(' ', "_"))
             .collect();
@@ -223,7 +225,7 @@ impl Checker {
         })
     }
 
-    /// What makes a rule run.
+    /// Checks the head of a rule, and adds its parameters to the scope.
     fn trigger(
         &mut self,
         head: &RuleHead,
@@ -284,7 +286,7 @@ impl Checker {
         }
     }
 
-    /// What makes an action run.
+    /// Checks the head of an action, and adds the value that it chooses to the scope.
     fn acts(
         &mut self,
         head: &RuleHead,
@@ -318,10 +320,11 @@ impl Checker {
         // Where nothing waits, nobody would notice that somebody else has changed.
         scope.can_look = *by_hand || after.is_some();
 
-        // What is chosen is the parameter or, without one, what each receiver is told, or a
-        // value.
+        // An action makes at most one choice: its parameter, or else a value for each receiver, or
+        // else a single value.
         let choices = match (parameter, lie_in(body)) {
             (Some((name, all)), lie) => {
+                // The empty range matches no `any of`, so each is reported as a second choice.
                 scope.lie = lie.map(|_| (0..0, self.types.unknown()));
                 Some(self.parameter(name, all, scope)?)
             }
@@ -346,7 +349,7 @@ impl Checker {
         })
     }
 
-    /// The shortest and the longest wait of an action.
+    /// Checks the shortest and the longest wait of an action.
     fn wait(&mut self, name: &Named, all: &[tree::Duration; 2]) -> Option<[Duration; 2]> {
         if let [tree::Duration::Ms(shortest), tree::Duration::Ms(longest)] = all
             && (*shortest < 1 || longest < shortest || *longest > AFTER_MAX)
@@ -388,12 +391,13 @@ impl Checker {
             scope.locals.push(Local::of(name, unknown));
         }
 
-        // Unlike a loop, it takes only one of them.
+        // Unlike a loop, it takes only one value, so it does not count towards the limit on
+        // nesting.
         scope.depth = 0;
         choices
     }
 
-    /// Makes the one of several values that an action chooses a local, and returns these values.
+    /// Turns the first `any of` in a body into a hidden parameter, and returns its values.
     fn choice(&mut self, body: &[StatementNode], scope: &mut Scope) -> Option<Expr> {
         let mut changed = Vec::new();
         let any = choice_in(body, &mut changed)?;
@@ -408,6 +412,8 @@ impl Checker {
         let choices = self.parameter(&name, values, scope)?;
         scope.choice = Some((any.range.clone(), scope.locals[0].holds));
 
+        // A parameter is chosen before the body runs, so its values must not depend on a register
+        // that the body has changed by then.
         let registers = scope.role.map(|role| &self.roles[role].1);
         let mut read = None;
         visit::expressions(&choices, &mut |part| {
@@ -425,8 +431,8 @@ impl Checker {
         Some(choices)
     }
 
-    /// Makes who is told what a local, and returns all ways to tell each receiver any of several
-    /// values.
+    /// Adds a hidden parameter that assigns one of several values to each receiver, and returns all
+    /// such assignments.
     fn ways(&mut self, any: &ExprNode, to: &ExprNode, scope: &mut Scope) -> Option<Expr> {
         let ExprKind::AnyOf(values) = &any.kind else {
             return None;
@@ -468,7 +474,8 @@ impl Checker {
         Some(BinaryFunction::Ways.of(values, receivers))
     }
 
-    /// Reports values of a message that have the same name as a register, which they would hide.
+    /// Records the locals, and reports those that shadow another local, a register, a word or a
+    /// limit.
     pub fn shadows(&self, scope: &Scope) {
         for local in &scope.locals {
             self.note_type(&local.name, local.holds);
@@ -490,7 +497,8 @@ impl Checker {
         }
     }
 
-    /// The position of a message with this number of values; its first use determines the number.
+    /// Returns the ID of a message, and declares it at its first use, which fixes its number of
+    /// values.
     pub fn message(&mut self, name: &Named, carries: usize) -> Option<MessageId> {
         self.note("message", name, &name.range);
 
@@ -504,6 +512,8 @@ impl Checker {
         };
 
         let first = &self.messages[at];
+        // Limits are reported at the first use, in the second pass: the errors of the first are
+        // discarded.
         let is_first = first.name.range == name.range;
         let place = || self.place(&name.range);
 
@@ -620,7 +630,7 @@ impl Checker {
         }
     }
 
-    /// Sends a message: one to each receiver, if each may be told something else.
+    /// Checks a `send`. If a value is `any of …`, it lowers to a loop that sends to each receiver.
     fn sending(
         &mut self,
         name: &Named,
@@ -658,7 +668,7 @@ impl Checker {
         Some(Instruction::For(small(at)?, member, all, vec![statement]))
     }
 
-    /// `reset timeout`: the name must be an action of the role that waits for time.
+    /// Checks `reset timeout`: the name must be an action of the role that has a timer.
     fn reset(&mut self, name: &Named, scope: &Scope) -> Option<Instruction> {
         let known = scope.actions.iter().find(|it| it.name.text == name.text);
         if let Some(known) = known {
@@ -685,7 +695,7 @@ impl Checker {
         self.mistake(self.place(&name.range), message, help).none()
     }
 
-    /// The register or place that a statement changes, and its type.
+    /// Checks the register or entry that a statement changes, and returns it with its type.
     fn target(&mut self, target: &Target, scope: &mut Scope) -> Option<(Changed, TypeId)> {
         let role = scope.role?;
         let register = self.register(role, &target.register)?;
@@ -702,14 +712,14 @@ impl Checker {
         Some((Changed { register, at }, of))
     }
 
-    /// The same for a set.
+    /// Checks a target that must be a set.
     fn set(&mut self, target: &Target, scope: &mut Scope) -> Option<Changed> {
         let (changed, holds) = self.target(target, scope)?;
         self.types.want(Type::Set, holds, &self.place_in(target));
         Some(changed)
     }
 
-    /// The same for a list.
+    /// Checks a target that must be a list.
     fn list(&mut self, target: &Target, of: TypeId, scope: &mut Scope) -> Option<Changed> {
         let (changed, holds) = self.target(target, scope)?;
         let place = self.place_in(target);
@@ -722,7 +732,8 @@ impl Checker {
         self.place(&target.register.range)
     }
 
-    /// Sends a message, with the texts that the picture may show for it, each with its condition.
+    /// Checks a `send` of the same values to all receivers, and its conditional labels for the
+    /// picture.
     fn send(
         &mut self,
         name: &Named,
@@ -757,7 +768,7 @@ impl Checker {
         is_whole.then_some(Instruction::Send(message?, values, receivers?, shown))
     }
 
-    /// An actor or a set of actors.
+    /// Checks the receivers of a message: an actor or a set of actors.
     fn receivers(&mut self, to: &ExprNode, scope: &mut Scope) -> Option<Expr> {
         let (checked, holds) = self.expression(to, scope)?;
         if !matches!(self.types.get(holds), Some(Type::Actor | Type::Set)) {
@@ -768,15 +779,15 @@ impl Checker {
     }
 }
 
-/// Whether a value may be another one for each receiver.
+/// Returns whether an expression is `any of …`.
 fn is_any(value: &ExprNode) -> bool {
     matches!(value.kind, ExprKind::AnyOf(_))
 }
 
-/// A value that each receiver of a message may get another one for, and the receivers.
+/// An `any of …` in a message, and the receivers, each of which may get another value.
 type Lie<'t> = Option<(&'t ExprNode, &'t ExprNode)>;
 
-/// The first such value that a block sends.
+/// Finds the first `any of …` that a block sends.
 fn lie_in(block: &[StatementNode]) -> Lie<'_> {
     block.iter().find_map(|statement| match &statement.kind {
         StatementKind::Send(_, carried, to, _) => carried
@@ -789,9 +800,9 @@ fn lie_in(block: &[StatementNode]) -> Lie<'_> {
     })
 }
 
-/// The first choice in a block, `x = any of others` or `send ask() to any of others`, and the
-/// registers that are changed before it. In a loop, it would be unclear whether each round chooses
-/// again.
+/// Finds the first choice in a block, `x = any of others` or `send ask() to any of others`, and
+/// collects the registers that are changed before it. Loops are skipped: it would be unclear
+/// whether each iteration chooses again.
 fn choice_in<'t>(
     block: &'t [StatementNode],
     changed: &mut Vec<&'t String>,
@@ -817,14 +828,14 @@ fn choice_in<'t>(
     })
 }
 
-/// A register that a statement changes, or a place of it.
+/// A register that a statement changes, or one entry of it.
 struct Changed {
     register: RegisterId,
     at: Option<Expr>,
 }
 
 impl Changed {
-    /// Its current value.
+    /// Returns the expression for its current value.
     fn now(&self) -> Expr {
         let register = Expr::Register(self.register);
         match &self.at {
@@ -833,7 +844,7 @@ impl Changed {
         }
     }
 
-    /// The statement that sets it to a value.
+    /// Returns the instruction that sets it to a value.
     fn becomes(self, value: Expr) -> Instruction {
         let register = Box::new(Expr::Register(self.register));
         let whole = match self.at {
@@ -843,14 +854,14 @@ impl Changed {
         Instruction::Set(self.register, whole)
     }
 
-    /// The statement that sets it to the result of a function of its current value and another one.
+    /// Returns the instruction that sets it to `function(current value, value)`.
     fn changes(self, function: BinaryFunction, value: Expr) -> Option<Instruction> {
         let now = self.now();
         Some(self.becomes(function.of(now, value)))
     }
 }
 
-/// The actions of a role.
+/// Returns the actions of a role.
 fn actions(role: &RoleNode) -> Vec<KnownAction> {
     let mut all = Vec::new();
 
@@ -873,7 +884,7 @@ fn action(head: &RuleHead) -> Option<&Named> {
     }
 }
 
-/// The words before the first value are the register's name in the picture.
+/// Splits the text of a register. The words before the first value are its label in the picture.
 fn shown(mut parts: Vec<TextPart>) -> RegisterText {
     let name = match parts.first() {
         Some(TextPart::Words(words)) => words.trim().to_string(),
@@ -886,8 +897,9 @@ fn shown(mut parts: Vec<TextPart>) -> RegisterText {
     RegisterText { name, value: parts }
 }
 
-/// An action with which somebody chooses the first value of a register.
+/// Generates the action with which a reader chooses the initial value of a register.
 fn beginning(register: RegisterId, of: &Register) -> Option<Rule> {
+    // `check_initial_choice` has lowered `any of values` to `first(values)`.
     let Expr::Function(_, choices) = &of.first else {
         return None;
     };

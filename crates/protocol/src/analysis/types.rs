@@ -1,16 +1,19 @@
 //! Infers the type of every register, parameter and expression from how it is used.
+//!
+//! Type variables are unified in a union-find forest. Constraints that need the final types, such
+//! as "a set or a list", are deferred to the end.
 
 use crate::program::RoleId;
 use diagnostic::{Diagnostic, Diagnostics, Place};
 
-/// A type that may not be known yet.
+/// A type variable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TypeId(usize);
 
 /// The types of the language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Type {
-    /// A whole number.
+    /// An integer.
     Number,
     /// A word.
     Word,
@@ -20,7 +23,7 @@ pub enum Type {
     Set,
     /// A list of values of one type.
     List(TypeId),
-    /// A record, by its position among those of the protocol.
+    /// A record, by its index in the protocol.
     Record(u8),
     /// A value for each actor of a role.
     Table(RoleId, TypeId),
@@ -28,19 +31,19 @@ pub enum Type {
     Truth,
 }
 
-/// All types of a protocol.
+/// The type variables of a protocol, and the deferred constraints on them.
 #[derive(Debug, Default)]
 pub struct Types {
     slots: Vec<Slot>,
     /// The names of roles and records, for messages.
     names: Names,
-    /// Places where a value may be `none`, which is impossible for sets and lists.
+    /// Uses of `none`, which cannot be a set, a list, a table or a condition.
     nones: Vec<(TypeId, Place)>,
-    /// Places that require a set or a list.
+    /// Values that must be a set or a list.
     counted: Vec<(TypeId, Place)>,
     /// The types inside lists, records and tables.
     held: Vec<(Holder, TypeId, Place)>,
-    /// Mistakes about types.
+    /// Type errors.
     pub diagnostics: Diagnostics,
 }
 
@@ -66,6 +69,7 @@ pub enum Holder {
     Table,
 }
 
+/// The state of a type variable: unified with another, free, or bound because of a span.
 #[derive(Debug)]
 enum Slot {
     Link(TypeId),
@@ -74,7 +78,7 @@ enum Slot {
 }
 
 impl Types {
-    /// No types are known yet.
+    /// Creates an empty table.
     pub fn new(names: Names) -> Types {
         Types {
             names,
@@ -82,19 +86,19 @@ impl Types {
         }
     }
 
-    /// A new type that is not known yet.
+    /// Creates a free type variable.
     pub fn unknown(&mut self) -> TypeId {
         self.slots.push(Slot::Unknown);
         TypeId(self.slots.len() - 1)
     }
 
-    /// A known type; `place` is the reason for it.
+    /// Creates a variable that is bound to a type. Type errors cite `span` as the reason.
     pub fn known(&mut self, of: Type, place: Place) -> TypeId {
         self.slots.push(Slot::Known(of, place));
         TypeId(self.slots.len() - 1)
     }
 
-    /// The type of `none`: anything except a set or a list.
+    /// Creates a variable for the type of `none`: a number, a word, an actor or a record.
     pub fn none(&mut self, place: Place) -> TypeId {
         let id = self.unknown();
         self.nones.push((id, place));
@@ -106,25 +110,24 @@ impl Types {
         self.counted.push((id, place));
     }
 
-    /// Requires that `id` turns out to be a type that `holder` can contain.
+    /// Requires that `id` turns out to be a type that `container` can contain.
     pub fn holds(&mut self, holder: Holder, id: TypeId, place: Place) {
         self.held.push((holder, id, place));
     }
 
-    /// The type of a list.
+    /// Creates the type of a list.
     pub fn list(&mut self, of: TypeId, place: &Place) -> TypeId {
         self.holds(Holder::List, of, place.clone());
         self.known(Type::List(of), place.clone())
     }
 
-    /// The type of a table with a place for each actor of a role.
+    /// Creates the type of a table with an entry for each actor of a role.
     pub fn table(&mut self, role: RoleId, of: TypeId, place: &Place) -> TypeId {
         self.holds(Holder::Table, of, place.clone());
         self.known(Type::Table(role, of), place.clone())
     }
 
-    /// Keeps the known types, and forgets mistakes and everything that was to be checked at the
-    /// end.
+    /// Keeps the inferred types, and discards the errors and the deferred constraints.
     pub fn begin_again(&mut self) {
         self.diagnostics.clear();
         self.nones.clear();
@@ -132,7 +135,7 @@ impl Types {
         self.held.clear();
     }
 
-    /// The type, if it is known.
+    /// Returns the type of a variable, if it is known.
     pub fn get(&self, id: TypeId) -> Option<Type> {
         match &self.slots[self.root(id).0] {
             Slot::Known(known, _) => Some(*known),
@@ -140,7 +143,7 @@ impl Types {
         }
     }
 
-    /// Makes two types the same; reports a mistake at `place` if they cannot be.
+    /// Unifies two types, or reports an error at `span`.
     pub fn same(&mut self, wanted: TypeId, given: TypeId, place: &Place) {
         let a = self.root(wanted);
         let b = self.root(given);
@@ -176,8 +179,9 @@ impl Types {
         }
     }
 
-    /// Makes two lists or tables the same, and then what they contain.
+    /// Unifies the lists or tables `a` and `b`, and then their element types.
     fn same_inside(&mut self, a: TypeId, b: TypeId, x: TypeId, y: TypeId, place: &Place) {
+        // Linking them first ends the recursion if a type contains itself.
         self.slots[a.0] = Slot::Link(b);
         self.same(x, y, place);
     }
@@ -187,13 +191,13 @@ impl Types {
         self.diagnostics.push(mistake);
     }
 
-    /// Requires that `given` is the type that is wanted here.
+    /// Requires that `actual` is the type `expected`.
     pub fn want(&mut self, wanted: Type, given: TypeId, place: &Place) {
         let wanted = self.known(wanted, place.clone());
         self.same(wanted, given, place);
     }
 
-    /// Reports mistakes that can be found only at the end.
+    /// Checks the deferred constraints.
     pub fn finish(&mut self) {
         let mistaken = self.finish_held();
 
@@ -256,7 +260,7 @@ impl Types {
         mistaken
     }
 
-    /// The names of two types in one message. Two records are told apart by their names, and two
+    /// Describes two types for one message. Two records are distinguished by their names, and two
     /// tables by their roles.
     fn told_apart(&self, a: Type, b: Type) -> (String, String) {
         if std::mem::discriminant(&a) == std::mem::discriminant(&b) {
@@ -266,7 +270,7 @@ impl Types {
         }
     }
 
-    /// The name of a type, with that of its record or its role.
+    /// Describes a type, including the name of its record or its role.
     fn own_name(&self, of: Type) -> String {
         match of {
             Type::Record(at) => format!("`{}`", self.names.records[usize::from(at)]),
@@ -285,7 +289,7 @@ impl Types {
     }
 }
 
-/// The name of a type in messages.
+/// Returns the name of a type in messages, with its article.
 pub fn name(of: Type) -> &'static str {
     match of {
         Type::Number => "a number",
@@ -299,7 +303,7 @@ pub fn name(of: Type) -> &'static str {
     }
 }
 
-/// Suggests what to do if one type is wanted and another given.
+/// Returns help for a type mismatch.
 fn remedy(wanted: Type, given: Type, names: &Names) -> String {
     let role = names.roles.first().map_or("", String::as_str);
     let help = match (wanted, given) {

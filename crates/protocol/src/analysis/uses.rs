@@ -1,35 +1,35 @@
-//! Remembers what each name in a protocol stands for, so that an editor can explain, find and
-//! rename it.
+//! Records what each name in a protocol refers to, so that an editor can explain, find and rename
+//! it.
 
 use crate::analysis::types::{self, TypeId, Types};
 use crate::tree::Named;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// A name in the text of a protocol.
+/// An occurrence of a name in the source of a protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Use {
-    /// Its place.
+    /// Its range.
     pub range: Range<usize>,
-    /// Where the same thing is declared or, if it is not, first used.
+    /// The range of its declaration or, if it has none, of its first use.
     pub declared: Range<usize>,
     /// The kind of thing: `role`, `register`, `message`, …; `name` for a value in a rule or a
     /// claim.
     pub kind: &'static str,
-    /// What it holds, if it holds a value whose type is known: `a number`.
+    /// Its type, if it is a value whose type is known: `a number`.
     pub holds: Option<&'static str>,
 }
 
-/// What has been found out about the names so far.
+/// The uses and types of names that analysis has recorded so far.
 #[derive(Clone, Debug, Default)]
 pub struct Noted {
     uses: Vec<Use>,
-    /// The types of the values, by the position of their declaration.
+    /// The types of the values, by the offset of their declaration.
     types: BTreeMap<usize, TypeId>,
 }
 
 impl Noted {
-    /// Remembers that the name at `range` is that of what is declared at `declared`.
+    /// Records that the name at `range` refers to the declaration at `declared`.
     pub fn note(&mut self, kind: &'static str, range: &Range<usize>, declared: &Range<usize>) {
         self.uses.push(Use {
             range: range.clone(),
@@ -39,16 +39,16 @@ impl Noted {
         });
     }
 
-    /// Remembers the type of the value that `name` declares.
+    /// Records the type of the value that `name` declares.
     pub fn note_type(&mut self, name: &Named, holds: TypeId) {
         self.types.insert(name.range.start, holds);
     }
 
-    /// All names, in the order of the text.
+    /// Returns all uses in source order, with their final types.
     pub fn into_uses(self, text: &str, known: &Types) -> Vec<Use> {
         let mut uses = self.uses;
         uses.sort_by_key(|one| (one.range.start, one.declared.start));
-        // Rules are checked twice.
+        // Rules are checked twice, so their names are recorded twice.
         uses.dedup_by_key(|one| one.range.start);
 
         // These have no declaration, so the first use counts as one.

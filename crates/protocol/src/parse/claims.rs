@@ -1,4 +1,4 @@
-//! Reads claims: what a protocol says about its runs.
+//! Parses claims: the properties that a protocol claims of its runs.
 
 use crate::analysis::names::all_of;
 use crate::claim::{ClaimKind, Never};
@@ -9,7 +9,7 @@ use crate::token::Token;
 use crate::tree::{ClaimNode, ExprKind, ExprNode, Members, Named, Text, Tree};
 use diagnostic::reader::{Read, Reader};
 
-/// The words that claims begin with.
+/// The keywords that begin a claim.
 pub const WORDS: [&str; 6] = [
     "invariant",
     "goal",
@@ -19,7 +19,7 @@ pub const WORDS: [&str; 6] = [
     "never",
 ];
 
-/// Reads a claim that begins with `word`: the rest of its line, and the lines below it.
+/// Parses a claim that begins with `keyword`: the rest of its line, and the lines below it.
 pub fn claim(word: &str, mut line: Cursor<'_>, node: &Node, tree: &mut Tree) -> Read<()> {
     let mut lasts = false;
     let (kind, name, members) = match word {
@@ -105,14 +105,14 @@ pub fn claim(word: &str, mut line: Cursor<'_>, node: &Node, tree: &mut Tree) -> 
     Ok(())
 }
 
-/// The condition in a line `when …`.
+/// Parses a line `when …` below a claim.
 fn only_when(reader: &Reader, node: &Node) -> Read<ExprNode> {
     let mut line = cursor::line(reader, node);
     line.must_word("when")?;
     claimed(&mut line, node)
 }
 
-/// What to write instead of these lines below a claim.
+/// Returns help for a claim that has the wrong number of lines below it.
 fn instead_of_lines(lines: &[&str], kind: &ClaimKind, tree: &Tree) -> String {
     let has_early_say = lines.iter().any(|line| line.starts_with("say "));
     if lines.is_empty() || has_early_say {
@@ -122,7 +122,7 @@ fn instead_of_lines(lines: &[&str], kind: &ClaimKind, tree: &Tree) -> String {
     joined(lines, may_have_condition)
 }
 
-/// What belongs below a claim.
+/// Returns help that describes the lines that belong below a claim.
 fn what_to_write(kind: &ClaimKind, tree: &Tree) -> String {
     match kind {
         ClaimKind::Invariant | ClaimKind::Goal | ClaimKind::Judge { .. } => {
@@ -145,7 +145,7 @@ fn what_to_write(kind: &ClaimKind, tree: &Tree) -> String {
     }
 }
 
-/// How to write several conditions as one. A first line `when …` stays.
+/// Returns help that joins several conditions into one. A first line `when …` stays.
 fn joined(lines: &[&str], may_have_condition: bool) -> String {
     let has_when = may_have_condition && lines[0].starts_with("when ");
     let parts = &lines[usize::from(has_when)..];
@@ -158,7 +158,7 @@ fn joined(lines: &[&str], may_have_condition: bool) -> String {
     )
 }
 
-/// Takes the word `always`, unless that is the name of the claim.
+/// Consumes the word `always`, unless that is the name of the claim.
 fn is_always(line: &mut Cursor<'_>) -> bool {
     let here = line.here().end;
     let rest = line.reader.source.text[here..]
@@ -170,7 +170,7 @@ fn is_always(line: &mut Cursor<'_>) -> bool {
     !is_name && line.word("always")
 }
 
-/// `for s in servers`, if a claim is about members.
+/// Parses `for s in servers`, if it is there.
 fn members(line: &mut Cursor<'_>) -> Read<Members> {
     if line.word("for") {
         each(line, 0)
@@ -185,7 +185,7 @@ fn never(line: &mut Cursor<'_>) -> Read<Never> {
     never.ok_or_else(|| line.expected("`decreases`, `changes` or `ends`"))
 }
 
-/// `never decreases acceptor.highest`, from the name of the register on.
+/// Parses `never decreases acceptor.highest`, from the name of the register on.
 fn of_register(kind: ClaimKind, role: &Named, line: &mut Cursor<'_>) -> Read<ClaimNode> {
     let register = line.name("a register")?;
     let of = ExprNode {
@@ -209,7 +209,7 @@ fn of_register(kind: ClaimKind, role: &Named, line: &mut Cursor<'_>) -> Read<Cla
     })
 }
 
-/// Splits the lines below a claim into its sentence, `say "…"`, which comes last, and the others.
+/// Splits the lines below a claim into the conditions and the parsed `say "…"`, which comes last.
 fn spoken<'n>(
     reader: &Reader,
     node: &'n Node,
@@ -232,7 +232,7 @@ fn spoken<'n>(
     Ok((lines, Some(say)))
 }
 
-/// Reads the rest of a line as a condition.
+/// Parses the rest of a line as a condition.
 fn claimed(line: &mut Cursor<'_>, node: &Node) -> Read<ExprNode> {
     let claimed = expression(line)?;
     line.finish();

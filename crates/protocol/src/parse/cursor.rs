@@ -1,4 +1,4 @@
-//! Reads the tokens of one line, one after another.
+//! A cursor over the tokens of one line, with the primitives of the parser.
 
 use crate::foreign_syntax;
 use crate::outline::Node;
@@ -8,10 +8,10 @@ use diagnostic::help::Help;
 use diagnostic::reader::{Read, Reader, Unreadable};
 use std::ops::Range;
 
-/// A position in a line. If something cannot be read, this is reported once, and the rest of the
-/// line is skipped.
+/// A position in the tokens of a line. A syntax error is reported once, and the rest of the line is
+/// skipped.
 pub struct Cursor<'a> {
-    /// The protocol's text.
+    /// The source of the protocol, and its diagnostics.
     pub reader: &'a Reader,
     lexemes: &'a [Lexeme],
     at: usize,
@@ -19,7 +19,7 @@ pub struct Cursor<'a> {
 }
 
 impl<'a> Cursor<'a> {
-    /// Starts at the first of `lexemes`, which extend up to the byte `end`.
+    /// Creates a cursor at the first token of a line that ends at the byte offset `end`.
     pub fn new(reader: &'a Reader, lexemes: &'a [Lexeme], end: usize) -> Cursor<'a> {
         Cursor {
             reader,
@@ -29,36 +29,36 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// The next token, without taking it.
+    /// Returns the next token without consuming it.
     pub fn peek(&self) -> Option<&'a Token> {
         self.lexemes.get(self.at).map(|lexeme| &lexeme.token)
     }
 
-    /// Takes the next token.
+    /// Consumes the next token.
     pub fn next(&mut self) -> Option<&'a Lexeme> {
         let lexeme = self.lexemes.get(self.at)?;
         self.at += 1;
         Some(lexeme)
     }
 
-    /// The range of the next token, or the end of the line.
+    /// Returns the range of the next token, or an empty range at the end of the line.
     pub fn here(&self) -> Range<usize> {
         let next = self.lexemes.get(self.at);
         next.map_or(self.end..self.end, |lexeme| lexeme.range.clone())
     }
 
-    /// The range of the previous token.
+    /// Returns the range of the previous token.
     pub fn before(&self) -> Range<usize> {
         let last = self.lexemes[..self.at].last();
         last.map_or(self.here(), |lexeme| lexeme.range.clone())
     }
 
-    /// The range from `start` to the end of the previous token.
+    /// Returns the range from `start` to the end of the previous token.
     pub fn since(&self, start: usize) -> Range<usize> {
         start..self.before().end.max(start)
     }
 
-    /// Reports a mistake in a range, and how to correct it.
+    /// Reports an error in a range, with help on how to correct it.
     pub fn mistake(
         &self,
         range: Range<usize>,
@@ -69,31 +69,31 @@ impl<'a> Cursor<'a> {
         self.reader.mistake(&place, message, help)
     }
 
-    /// Whether the next token is this word.
+    /// Returns whether the next token is this word.
     pub fn at_word(&self, word: &str) -> bool {
         matches!(self.peek(), Some(Token::Name(name)) if name == word)
     }
 
-    /// Whether the next token is this sign.
+    /// Returns whether the next token is this symbol.
     pub fn at_symbol(&self, symbol: &str) -> bool {
         matches!(self.peek(), Some(Token::Symbol(next)) if *next == symbol)
     }
 
-    /// Takes the word if it is next.
+    /// Consumes the word if it is next, and returns whether it was.
     pub fn word(&mut self, word: &str) -> bool {
         let is_next = self.at_word(word);
         self.at += usize::from(is_next);
         is_next
     }
 
-    /// Takes the sign if it is next.
+    /// Consumes the symbol if it is next, and returns whether it was.
     pub fn symbol(&mut self, symbol: &str) -> bool {
         let is_next = self.at_symbol(symbol);
         self.at += usize::from(is_next);
         is_next
     }
 
-    /// Reads what follows this word or sign, if that is next.
+    /// Consumes this word or symbol and parses what follows it. Returns `None` if it is not next.
     pub fn after<T>(
         &mut self,
         sign: &str,
@@ -106,7 +106,7 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Takes a label if one is next, with the word `off` behind it.
+    /// Consumes a label if one is next, and the word `off` after it.
     pub fn label(&mut self) -> Option<Label> {
         let Some(Token::Label(name)) = self.peek() else {
             return None;
@@ -123,7 +123,7 @@ impl<'a> Cursor<'a> {
         })
     }
 
-    /// Takes a name; `what` describes it in messages.
+    /// Consumes a name, which must be next. `description` describes it in the error.
     pub fn name(&mut self, what: &str) -> Read<Named> {
         let Some(Token::Name(text)) = self.peek() else {
             return Err(self.expected(what));
@@ -136,7 +136,7 @@ impl<'a> Cursor<'a> {
         })
     }
 
-    /// Takes a whole number, which may be negative.
+    /// Consumes an integer, which must be next and may be negative.
     pub fn number(&mut self, what: &str) -> Read<i32> {
         let is_negative = self.symbol("-");
         let Some(Token::Number(number)) = self.peek() else {
@@ -146,7 +146,7 @@ impl<'a> Cursor<'a> {
         Ok(if is_negative { -number } else { *number })
     }
 
-    /// Takes the sign, which must be next.
+    /// Consumes the symbol, which must be next.
     pub fn must(&mut self, symbol: &str) -> Read<()> {
         if self.symbol(symbol) {
             Ok(())
@@ -155,7 +155,7 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Takes the word, which must be next.
+    /// Consumes the word, which must be next.
     pub fn must_word(&mut self, word: &str) -> Read<()> {
         if self.word(word) {
             Ok(())
@@ -164,7 +164,7 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Reads things separated by commas, up to the sign `close`.
+    /// Parses items separated by commas, up to and including the symbol `close`.
     pub fn list<T>(
         &mut self,
         close: &str,
@@ -180,7 +180,7 @@ impl<'a> Cursor<'a> {
         Ok(all)
     }
 
-    /// Reports that something else was expected here. A mistaken token has been reported already.
+    /// Reports that something else was expected here. An invalid token has been reported already.
     pub fn expected(&self, what: &str) -> Unreadable {
         let range = self.here();
         let Some(next) = self.peek() else {
@@ -223,11 +223,11 @@ impl<'a> Cursor<'a> {
     }
 }
 
-/// Where to look if nothing better is known.
+/// The help for errors about which nothing better is known.
 const REFERENCE: &str = "`synod help language` prints the language reference";
 
-/// What to write instead of `found`, which is not allowed after `before`. `ends` says whether it is
-/// the last token of its line.
+/// Returns help if the unexpected token `found` looks like syntax from another language.
+/// `ends_line` says whether it is the last token of its line.
 fn habit_behind(before: Option<&Token>, found: &Token, ends: bool) -> Option<String> {
     match (before, found) {
         (_, Token::Name(word)) if matches!(word.as_str(), "then" | "do" | "begin") => {
@@ -242,13 +242,12 @@ fn habit_behind(before: Option<&Token>, found: &Token, ends: bool) -> Option<Str
     }
 }
 
-/// Reads names separated by commas, up to the closing bracket. The opening one has been read
-/// already.
+/// Parses names separated by commas, up to the closing bracket. The opening one has been consumed.
 pub fn names(line: &mut Cursor<'_>, what: &str) -> Read<Vec<Named>> {
     line.list(")", |line| line.name(what))
 }
 
-/// The tokens of a line.
+/// Returns a cursor at the beginning of a line.
 pub fn line<'a>(reader: &'a Reader, node: &'a Node) -> Cursor<'a> {
     Cursor::new(reader, &node.lexemes, node.range.end)
 }

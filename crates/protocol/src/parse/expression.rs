@@ -1,4 +1,4 @@
-//! Turns tokens into expressions, and into texts that contain values.
+//! Parses expressions by recursive descent, and string literals with interpolated values.
 
 use crate::builtin::{Signature, find_function};
 use crate::parse::cursor::{Cursor, names};
@@ -7,10 +7,11 @@ use crate::tree::{Each, ExprKind, ExprNode, MessageNode, Named, Operator, Text, 
 use diagnostic::reader::Read;
 use std::ops::Range;
 
-/// The maximum depth of nested expressions.
+/// The maximum depth of nested expressions. Every later pass is recursive, so this keeps the stack
+/// from overflowing.
 pub const NESTING_MAX: usize = 24;
 
-/// An expression that begins at `start` and ends where the cursor is now.
+/// Builds an expression that begins at `start` and ends with the previous token.
 fn node(cursor: &Cursor<'_>, start: usize, kind: ExprKind) -> ExprNode {
     ExprNode {
         kind,
@@ -18,12 +19,12 @@ fn node(cursor: &Cursor<'_>, start: usize, kind: ExprKind) -> ExprNode {
     }
 }
 
-/// Reads an expression, as far as it extends.
+/// Parses an expression, as far as it extends.
 pub fn expression(cursor: &mut Cursor<'_>) -> Read<ExprNode> {
     choice(cursor, 0)
 }
 
-/// `a if c else b`: one of two values.
+/// Parses `a if c else b`, or anything that binds tighter.
 fn choice(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     let start = cursor.here().start;
     let first = implication(cursor, depth)?;
@@ -40,7 +41,7 @@ fn choice(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     Ok(node(cursor, start, kind))
 }
 
-/// `a implies b`: `a` does not hold, or `b` does.
+/// Parses `a implies b`, which associates to the right and is desugared to `not a or b`.
 fn implication(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     let start = cursor.here().start;
     let left = level(cursor, 0, depth)?;
@@ -77,10 +78,12 @@ const LEVELS: [&[(&str, Operator)]; 5] = [
         ("mod", Operator::Remainder),
     ],
 ];
+// Indices into the table above.
 const JOINING: usize = 1;
 const COMPARING: usize = 2;
 const ADDING: usize = 3;
 
+/// Parses a left-associative chain of the operators at this precedence level.
 fn level(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> {
     let Some(operators) = LEVELS.get(nth) else {
         return unary(cursor, depth);
@@ -95,6 +98,7 @@ fn level(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> {
             .find(|(sign, _)| cursor.word(sign) || cursor.symbol(sign))
     };
     while let Some((_, operator)) = next(cursor) {
+        // A chain is parsed in a loop, but each operator makes the tree one level deeper.
         links = deeper(cursor, links)?;
         let right = joined(cursor, nth, depth)?;
         let kind = ExprKind::Binary(*operator, Box::new(left), Box::new(right));
@@ -108,7 +112,7 @@ fn level(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> {
     Ok(left)
 }
 
-/// Reads one operand of a level. Operands of `and` may begin with `not`.
+/// Parses one operand at a precedence level. Operands of `and` may begin with `not`.
 fn joined(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> {
     if nth == JOINING && cursor.at_word("not") {
         negation(cursor, depth)
@@ -117,8 +121,8 @@ fn joined(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> {
     }
 }
 
-/// Reads an operand that binds tighter than the operators of a level. Operands of comparisons may
-/// be of the form `log from 2`.
+/// Parses an expression that binds tighter than a precedence level. Operands of comparisons may be
+/// of the form `log from 2`.
 fn tighter(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> {
     let start = cursor.here().start;
     let value = level(cursor, nth + 1, depth)?;
@@ -131,12 +135,12 @@ fn tighter(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> 
     Ok(node(cursor, start, kind))
 }
 
-/// Reads a value after which `from` belongs to the statement: `remove a from votes`.
+/// Parses a sum. A `from` after it is left to the statement: `remove a from votes`.
 pub fn sum(cursor: &mut Cursor<'_>) -> Read<ExprNode> {
     level(cursor, ADDING, 0)
 }
 
-/// Reads a set or a list for a loop or a quantifier: `servers`, `votes`, `log`, `1 to count(log)`.
+/// Parses the set or list of a loop or a quantifier: `servers`, `log`, `1 to count(log)`.
 pub fn domain(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     let start = cursor.here().start;
     let depth = deeper(cursor, depth)?;
@@ -150,7 +154,7 @@ pub fn domain(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     Ok(node(cursor, start, kind))
 }
 
-/// Reads the values of which one is chosen, after `any of`: `yes or no`, `0 to 2`, `others`.
+/// Parses the values after `any of`: `yes or no`, `0 to 2`, `others`.
 pub fn choices(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     let start = cursor.here().start;
     let first = domain(cursor, depth)?;
@@ -165,7 +169,7 @@ pub fn choices(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     Ok(node(cursor, start, ExprKind::List(all)))
 }
 
-/// `not a = b` is `not (a = b)`.
+/// Parses `not …`. It binds more loosely than a comparison: `not a = b` is `not (a = b)`.
 fn negation(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     let start = cursor.here().start;
     cursor.word("not");
@@ -174,6 +178,7 @@ fn negation(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     Ok(node(cursor, start, ExprKind::Not(Box::new(inner))))
 }
 
+/// Parses a negative, an expression in brackets, or a primary with any `[index]` and `.field`.
 fn unary(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     let start = cursor.here().start;
     let depth = deeper(cursor, depth)?;
@@ -207,7 +212,7 @@ fn unary(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     }
 }
 
-/// Reads a number, a set, a list, or something that begins with a name.
+/// Parses a number, a set, a list, or something that begins with a name.
 fn simple(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprKind> {
     if let Some(Token::Number(number)) = cursor.peek() {
         cursor.next();
@@ -265,7 +270,7 @@ fn named(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprKind> {
     Ok(kind)
 }
 
-/// Reads `a in queue by number(a))`: the member for which a number is smallest, or largest.
+/// Parses `a in queue by number(a))`: the member for which a number is smallest, or largest.
 fn one_of(cursor: &mut Cursor<'_>, which: Each, depth: usize) -> Read<ExprKind> {
     let member = cursor.name("a name for each of them")?;
     cursor.must_word("in")?;
@@ -278,9 +283,11 @@ fn one_of(cursor: &mut Cursor<'_>, which: Each, depth: usize) -> Read<ExprKind> 
     Ok(ExprKind::Each(which, members, Box::new(body)))
 }
 
-/// What follows a message under way, `vote(v) from a under way`, if one is next.
+/// Looks ahead for a pattern like `vote(v) from a under way`, and returns the text after it.
 fn after_message<'c>(cursor: &'c Cursor<'_>) -> Option<&'c str> {
     let (message, rest) = rest_of_line(cursor).split_once(" under way")?;
+    // Until `under way`, a pattern looks like a call, and the words may also belong to a pattern
+    // further right. So everything before them must fit into one pattern.
     let is_part = |sign: char| sign.is_alphanumeric() || "_(), ".contains(sign);
     let is_whole = message.matches('(').count() == message.matches(')').count();
     (message.chars().all(is_part) && is_whole && !message.contains(" in ")).then_some(rest)
@@ -291,7 +298,7 @@ fn rest_of_line<'c>(cursor: &'c Cursor<'_>) -> &'c str {
     text.lines().next().unwrap_or_default()
 }
 
-/// Reads a message under way, with names for what it carries, its sender and its receiver.
+/// Parses a pattern for messages in flight, with names for their values, sender and receiver.
 fn under_way(cursor: &mut Cursor<'_>) -> Read<ExprKind> {
     let name = cursor.name("the name of a message")?;
     let carries = cursor.after("(", |cursor| names(cursor, "a name for a value"))?;
@@ -308,7 +315,7 @@ fn under_way(cursor: &mut Cursor<'_>) -> Read<ExprKind> {
     })))
 }
 
-/// Whether a quantified form follows: `count(a in acceptors: …)` has a `:`, and `count(votes)` has
+/// Looks ahead for a quantified form: `count(a in acceptors: …)` has a `:`, and `count(votes)` has
 /// none.
 fn is_about_each(cursor: &Cursor<'_>, close: &str) -> bool {
     if let Some(rest) = after_message(cursor) {
@@ -322,7 +329,7 @@ fn is_about_each(cursor: &Cursor<'_>, close: &str) -> bool {
     within < colon && line.find(close).is_none_or(|close| within < close)
 }
 
-/// Whether one member of a set or a list follows: `first(a in queue by …)`, but not `first(queue)`.
+/// Looks ahead for a loop variable: `first(a in queue by …)` has one, and `first(queue)` has none.
 fn is_about_one(cursor: &Cursor<'_>) -> bool {
     let Some((name, _)) = rest_of_line(cursor).split_once(" in ") else {
         return false;
@@ -339,8 +346,8 @@ fn each_of(cursor: &mut Cursor<'_>, of: Each, depth: usize) -> Read<ExprKind> {
     Ok(ExprKind::Each(of, all, Box::new(body)))
 }
 
-/// Reads names, each with its set or list: `a, b in votes, i in 1 to 3`. A message under way has
-/// the names in itself: `vote(v) from a under way`.
+/// Parses loop variables with their sets or lists: `a, b in votes, i in 1 to 3`. A pattern binds
+/// its own names: `vote(v) from a under way`.
 pub fn each(cursor: &mut Cursor<'_>, depth: usize) -> Read<Vec<(Vec<Named>, ExprNode)>> {
     let mut all = Vec::new();
     loop {
@@ -360,12 +367,13 @@ pub fn each(cursor: &mut Cursor<'_>, depth: usize) -> Read<Vec<(Vec<Named>, Expr
     }
 }
 
-/// Reads values separated by commas, up to the closing bracket. The opening one has been read
-/// already.
+/// Parses expressions separated by commas, up to the closing bracket. The opening one has been
+/// consumed.
 pub fn values(cursor: &mut Cursor<'_>, close: &str, depth: usize) -> Read<Vec<ExprNode>> {
     cursor.list(close, |cursor| choice(cursor, depth))
 }
 
+/// Returns `depth + 1`, or reports that the expression is nested too deeply.
 fn deeper(cursor: &Cursor<'_>, depth: usize) -> Read<usize> {
     if depth < NESTING_MAX {
         return Ok(depth + 1);
@@ -375,7 +383,7 @@ fn deeper(cursor: &Cursor<'_>, depth: usize) -> Read<usize> {
     Err(cursor.mistake(cursor.here(), "this expression is nested too deeply", help))
 }
 
-/// Reads a text, with the values between `{` and `}`.
+/// Parses a string literal, with the values between `{` and `}`.
 pub fn text(cursor: &mut Cursor<'_>) -> Read<Text> {
     let Some(Token::Text(written)) = cursor.peek() else {
         return Err(cursor.expected("a text in double quotes"));
@@ -386,6 +394,7 @@ pub fn text(cursor: &mut Cursor<'_>) -> Read<Text> {
     let mut parts = Vec::new();
     let mut rest = 0;
     while let Some(open) = written[rest..].find(['{', '}']).map(|open| rest + open) {
+        // `content` begins one byte into `range`, after the opening quote.
         let start = range.start + 1 + open;
 
         let close = written[open..].find('}').map(|close| open + close);
@@ -405,7 +414,7 @@ pub fn text(cursor: &mut Cursor<'_>) -> Read<Text> {
     Ok(Text { parts, range })
 }
 
-/// Reads a value that is written in a text.
+/// Parses the expression at `range`, inside a string literal.
 fn value(cursor: &Cursor<'_>, range: Range<usize>) -> Read<ExprNode> {
     let lexemes = tokens(&cursor.reader.source, range.clone());
     tell(cursor.reader, &lexemes);
@@ -416,7 +425,7 @@ fn value(cursor: &Cursor<'_>, range: Range<usize>) -> Read<ExprNode> {
     Ok(value)
 }
 
-/// A name as an expression.
+/// Turns a name into an expression.
 pub fn reference(name: &Named) -> ExprNode {
     ExprNode {
         kind: ExprKind::Name(name.text.clone()),

@@ -1,5 +1,5 @@
-//! Turns the outline of a protocol into a tree, line by line. A line that cannot be read is a
-//! mistake, and reading continues with the next one.
+//! Parses the outline of a protocol into an AST, line by line. After a syntax error, parsing
+//! continues with the next line.
 
 mod claims;
 mod cursor;
@@ -18,20 +18,20 @@ use diagnostic::{Diagnostic, Diagnostics, Source, suggest};
 use std::ops::Range;
 use std::sync::Arc;
 
-/// Reads a protocol.
+/// Parses a protocol.
 ///
 /// # Errors
 ///
-/// All lines that cannot be read.
+/// All syntax errors.
 pub fn parse(source: &Arc<Source>) -> Result<Tree, Diagnostics> {
     parse_more(source, 0, Tree::default())
 }
 
-/// Reads the rest of a protocol. `tree` is what stands before the byte `start`.
+/// Parses the source from the byte offset `start` on, and adds it to the AST of what precedes it.
 ///
 /// # Errors
 ///
-/// All lines there that cannot be read.
+/// All syntax errors from `start` on.
 pub fn parse_more(source: &Arc<Source>, start: usize, mut tree: Tree) -> Result<Tree, Diagnostics> {
     let diagnostics = add(source, start, &mut tree);
     if diagnostics.is_empty() {
@@ -41,24 +41,24 @@ pub fn parse_more(source: &Arc<Source>, start: usize, mut tree: Tree) -> Result<
     }
 }
 
-/// Reads the lines of a protocol that can be read, and reports the others.
+/// Parses a protocol, and returns the AST of the valid lines and the errors in the others.
 pub fn readable(source: &Arc<Source>) -> (Tree, Diagnostics) {
     let mut tree = Tree::default();
     let diagnostics = add(source, 0, &mut tree);
     (tree, diagnostics)
 }
 
-/// Adds the lines from the byte `start` on to a tree, and reports those that cannot be read.
+/// Adds the lines from the byte offset `start` on to an AST, and returns the syntax errors.
 fn add(source: &Arc<Source>, start: usize, tree: &mut Tree) -> Diagnostics {
     let reader = Reader::new(source);
     for node in outline(&reader, start) {
-        // Lines that could not be read have been reported already.
+        // The error has been reported already.
         let _ = item(&reader, &node, tree);
     }
     reader.into_diagnostics()
 }
 
-/// The words with which lines at the margin begin.
+/// Returns the keywords that begin top-level lines.
 pub fn lines_at_margin() -> impl Iterator<Item = &'static str> + Clone {
     let all = ["role", "record", "limit"].into_iter().chain(claims::WORDS);
     all.chain(["outcome", "channels", "search"])
@@ -126,7 +126,7 @@ fn item(reader: &Reader, node: &Node, tree: &mut Tree) -> Read<()> {
     Ok(())
 }
 
-/// `outcome learner.request`.
+/// Parses `outcome learner.request`, after the keyword.
 fn outcome(line: &mut Cursor<'_>, here: Range<usize>, tree: &mut Tree) -> Read<()> {
     let role = line.name("a role")?;
     line.must(".")?;
@@ -140,12 +140,12 @@ fn outcome(line: &mut Cursor<'_>, here: Range<usize>, tree: &mut Tree) -> Read<(
     Ok(())
 }
 
-/// Reports something that stands in the text twice.
+/// Reports a repeated line, and points to its first occurrence.
 fn twice(reader: &Reader, again: Diagnostic, first: Range<usize>, help: &str) {
     reader.report(again.also(reader.place(first), "first here").help(help));
 }
 
-/// `channels keep order @label` or `channels lose nothing`.
+/// Parses `channels keep order @label` or `channels lose nothing`, after the keyword.
 fn channels(line: &mut Cursor<'_>, here: Range<usize>, tree: &mut Tree) -> Read<()> {
     let keeps_order = line.word("keep");
     if keeps_order {
@@ -177,7 +177,7 @@ fn channels(line: &mut Cursor<'_>, here: Range<usize>, tree: &mut Tree) -> Read<
     Ok(())
 }
 
-/// Reads the registers and the rules of a role.
+/// Parses the registers and the rules of a role.
 fn members(reader: &Reader, nodes: &[Node]) -> (Vec<RegisterNode>, Vec<RuleNode>) {
     let mut registers = Vec::new();
     let mut rules = Vec::new();
@@ -249,7 +249,7 @@ fn valueless(line: &Cursor<'_>, name: &Named) -> Unreadable {
     line.unknown_line(name, message, help)
 }
 
-/// How a register begins.
+/// The part of a register's declaration after the `=`.
 struct FirstValue {
     first: ExprNode,
     /// All values with which it may begin, if there are several.
@@ -298,7 +298,7 @@ fn first_value(line: &mut Cursor<'_>) -> Read<FirstValue> {
     })
 }
 
-/// Whether a first value is a choice of words: `idle or preparing`.
+/// Looks ahead for a list of words: `idle or preparing`.
 fn is_words(line: &Cursor<'_>) -> bool {
     let text = &line.reader.source.text[line.here().end..];
     let rest = text.lines().next().unwrap_or_default().trim_start();
@@ -307,10 +307,10 @@ fn is_words(line: &Cursor<'_>) -> bool {
 
 /// The word before `losses` if some messages arrive. Elsewhere, it may be the name of a limit.
 const FAIR: &str = "fair";
-/// What `per channel` can stand after.
+/// The words that can precede `per channel`.
 const MESSAGES: [&str; 2] = ["message", "messages"];
 
-/// `search every order of 2 proposers, 3 acceptors, tries 1, crashes`, without the first word.
+/// Parses `search every order of 2 proposers, tries 1, crashes`, after the keyword.
 fn search(line: &mut Cursor<'_>) -> Read<SearchNode> {
     let start = line.before().start;
     let runs = runs(line)?;
@@ -338,7 +338,7 @@ fn search(line: &mut Cursor<'_>) -> Read<SearchNode> {
     }
 }
 
-/// `every order`, `1000 orders` or `100 runs`.
+/// Parses `every order`, `1000 orders` or `100 runs`.
 fn runs(line: &mut Cursor<'_>) -> Read<Runs<i32>> {
     let count = if line.word("every") {
         None
@@ -356,7 +356,7 @@ fn runs(line: &mut Cursor<'_>) -> Read<Runs<i32>> {
     }
 }
 
-/// Reads the next thing that a search covers: `2 proposers`, `crashes`, `tries 1`.
+/// Parses one option of a search: `2 proposers`, `crashes`, `tries 1`.
 fn covered(line: &mut Cursor<'_>, search: &mut SearchNode) -> Read<()> {
     if let Some(Token::Number(count)) = line.peek() {
         line.next();

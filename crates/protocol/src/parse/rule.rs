@@ -1,4 +1,4 @@
-//! Turns the lines of a rule into its head, its guards and its statements.
+//! Parses the lines of a rule: its head, its guards and its statements.
 
 use crate::outline::Node;
 use crate::parse::cursor::{self, Cursor, childless, names};
@@ -11,7 +11,7 @@ use crate::tree::{
 use diagnostic::reader::{Read, Unreadable};
 use diagnostic::suggest;
 
-/// Reads a rule; `None` if its first line cannot be read.
+/// Parses a rule. Returns `None` if its first line has a syntax error.
 pub fn rule(mut line: Cursor<'_>, node: &Node) -> Option<RuleNode> {
     let mut guards = Vec::new();
     let (head, label) = head(&mut line, &mut guards).ok()?;
@@ -98,7 +98,7 @@ fn action(line: &mut Cursor<'_>) -> Read<RuleHead> {
     })
 }
 
-/// `1500` or, if readers may change it, `patience`.
+/// Parses `1500` or, if readers may change it, the name of a limit: `patience`.
 fn duration(line: &mut Cursor<'_>) -> Read<Duration> {
     match line.peek() {
         Some(Token::Name(_)) => Ok(Duration::Limit(line.name("a limit")?)),
@@ -106,7 +106,7 @@ fn duration(line: &mut Cursor<'_>) -> Read<Duration> {
     }
 }
 
-/// `n in others)`, after the opening bracket.
+/// Parses `n in others)`, after the opening bracket.
 fn parameter(line: &mut Cursor<'_>) -> Read<(Named, ExprNode)> {
     let name = line.name("a name for what is chosen")?;
     line.must_word("in")?;
@@ -162,7 +162,7 @@ fn block(parent: &Cursor<'_>, nodes: &[Node]) -> Vec<StatementNode> {
     all
 }
 
-/// Adds an `else` or `else if …` to the `if` before it.
+/// Parses an `else` or `else if …`, and attaches it to the `if` before it.
 fn otherwise(line: &Cursor<'_>, node: &Node, all: &mut [StatementNode]) {
     let inside = if line.at_word("if") {
         let rest = Cursor::new(line.reader, &node.lexemes[1..], node.range.end);
@@ -273,7 +273,7 @@ fn simple(line: &mut Cursor<'_>) -> Read<StatementKind> {
     Ok(StatementKind::Set(target, expression(line)?))
 }
 
-/// `prepare(serial) to acceptors as "prepare {serial}"`, after `send`.
+/// Parses `prepare(serial) to acceptors as "prepare {serial}"`, after `send`.
 fn send(line: &mut Cursor<'_>) -> Read<StatementKind> {
     let message = line.name("a message")?;
     line.must("(")?;
@@ -289,7 +289,7 @@ fn send(line: &mut Cursor<'_>) -> Read<StatementKind> {
     ))
 }
 
-/// `"promise {s}" if voted < 0 else "promise {s}, voted {request}"`.
+/// Parses `"promise {s}" if voted < 0 else "promise {s}, voted {request}"`, after `as`.
 fn shown_as(line: &mut Cursor<'_>) -> Read<Vec<(Option<ExprNode>, Text)>> {
     let mut texts = Vec::new();
     loop {
@@ -304,7 +304,7 @@ fn shown_as(line: &mut Cursor<'_>) -> Read<Vec<(Option<ExprNode>, Text)>> {
     }
 }
 
-/// A register, or one place of it.
+/// Parses a register, or one entry of it.
 fn target(line: &mut Cursor<'_>) -> Read<Target> {
     let register = line.name("a register")?;
     Ok(Target {
@@ -313,7 +313,7 @@ fn target(line: &mut Cursor<'_>) -> Read<Target> {
     })
 }
 
-/// Reads the place of a register, if one is given.
+/// Parses the `[key]` after a register, if it is there.
 fn place(line: &mut Cursor<'_>) -> Read<Option<ExprNode>> {
     line.after("[", |line| {
         let at = expression(line)?;
