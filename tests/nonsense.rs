@@ -1,8 +1,8 @@
-//! Nonsensical protocols: parsing must end for any text, and any protocol that can be parsed can be
-//! run.
+//! Fuzzes the protocol language with mutated protocols: the parser must terminate on any text, and
+//! any protocol that parses must run without a panic.
 //!
-//! `SYNOD_NONSENSE=10000000 cargo test --release nonsense` tries that many texts. A normal test run
-//! tries a few thousand, always the same ones.
+//! `SYNOD_NONSENSE=10000000 cargo test --release fuzz_protocols` tries that many texts. A normal
+//! test run tries a few thousand, always the same ones.
 
 use crate::suite::sized;
 use std::ops::ControlFlow;
@@ -26,7 +26,7 @@ pub const TEXTS: [&str; 4] = [
     include_str!("../content/protocols/primary.protocol"),
     include_str!("../content/protocols/paxos.protocol"),
 ];
-/// Pieces of text that are inserted where they do not belong.
+/// Tokens that mutations insert at random positions, separated by spaces.
 const PIECES: &str = "role on action when if else send say to from add append remove cut drop first last of limit \
     invariant goal judge never decreases changes outcome channels keep losses search every order orders all some in \
     count sum majority number max min implies others record entry for each reset agree alive self none {} [] = != < <= > >= + - * / ( ) , : . @ @adopt \
@@ -51,19 +51,20 @@ fn no_text_panics_or_hangs_what_reads_and_runs_it() {
             read += 1;
         }
     }
+    // If the mutations broke almost every text, the simulation and the searches would go untested.
     assert!(
         read > cases / 50,
         "only {read} of {cases} can be run: too wild to be worth much"
     );
 }
 
-/// A protocol of the deck with some parts swapped, left out, duplicated or replaced.
+/// Returns a random mutation of one of the shipped protocols.
 fn text(chance: &mut Stream) -> String {
     let text = TEXTS[chance.below(TEXTS.len() as u32) as usize];
     text_of(text, chance)
 }
 
-/// Does the same with a given text.
+/// Swaps, removes, duplicates, re-indents or changes up to four random lines.
 pub fn text_of(text: &str, chance: &mut Stream) -> String {
     let below = |chance: &mut Stream, bound: usize| chance.below(bound as u32) as usize;
     let mut lines: Vec<String> = text.lines().map(str::to_string).collect();
@@ -98,7 +99,7 @@ fn changed(line: &str, chance: &mut Stream) -> String {
     words.concat()
 }
 
-/// Plays a few clicks, and searches a little.
+/// Plays twelve random clicks, and for one program in twenty also runs two short searches.
 fn run(program: &Program, chance: &mut Stream) {
     let cast: Vec<u8> = program
         .roles
@@ -172,8 +173,8 @@ fn run(program: &Program, chance: &mut Stream) {
     }
 }
 
-/// A case found among ten million texts: a message that was sent more and more often was not
-/// counted.
+/// Regression test from a run of ten million texts: the checker failed to count a message with an
+/// ever-growing number of copies in flight.
 #[test]
 fn a_message_under_way_any_number_of_times_is_counted() {
     let text = "role client\n    sent = no or yes\n    action ask by hand\n        when sent = no\n        sent = yes\n        send tick() to self\n    on tick() from c\n        send tick() to self\n        send tick() to self\n";

@@ -1,5 +1,5 @@
-//! Whatever happens, the output folder contains either the complete old deck or the complete new
-//! one.
+//! Tests writing the output folder: whatever happens, it contains either the complete old deck or
+//! the complete new one, and files that Synod did not write are left alone.
 
 use crate::binary::synod_binary;
 use crate::command::{command, deck, said, synod};
@@ -142,6 +142,7 @@ fn as_nobody(folder: &Path) -> std::process::Output {
         &binary
     });
     if is_root {
+        // 65534 is the id of the user `nobody`.
         build
             .args(["--reuid=65534", "--regid=65534", "--clear-groups"])
             .arg(&binary);
@@ -159,7 +160,8 @@ fn a_full_disk_leaves_the_earlier_deck() {
     let before = contents(&folder.path().join("dist"));
     fs::write(folder.path().join("content/deck.toml"), "title = \"B\"\n")
         .expect("it can be written");
-    // We simulate a full disk with a limit on file sizes.
+    // A limit on file sizes simulates a full disk. With SIGXFSZ ignored, the write fails instead of
+    // killing the process.
     let script = format!("trap '' XFSZ; ulimit -f 4; exec {} -q", synod_binary());
     let output = Command::new("bash")
         .args(["-c", &script])
@@ -230,7 +232,7 @@ fn a_new_output_folder_is_like_any_other_and_nothing_is_left_beside_it() {
     assert!(synod(folder.path(), &[]).status.success());
     assert_eq!(names(folder.path()), ["content", "dist"]);
 
-    // Folders for drafts may be private.
+    // The output is staged in a temporary folder, whose private permissions must not stick.
     let [content, dist] = ["content", "dist"].map(|name| fs::metadata(folder.path().join(name)));
     let [content, dist] = [content, dist].map(|it| it.expect("it is there").permissions());
     assert_eq!(content, dist);
@@ -268,7 +270,7 @@ fn a_build_that_has_waited_for_a_folder_that_was_replaced_waits_for_the_new_one(
     assert!(dist.join("1.html").exists());
 }
 
-/// Changes the title of a deck, so that each of its pages is new.
+/// Changes the title of a deck, so that every page changes.
 fn rename(folder: &Path, title: &str) {
     let settings = format!("title = \"{title}\"\n");
     fs::write(folder.join("content/deck.toml"), settings).expect("it can be written");
@@ -282,7 +284,7 @@ fn a_page_that_somebody_has_edited_is_replaced_with_a_warning() {
     let page = |name: &str| folder.path().join("dist").join(name);
     for name in ["1.html", "index.html"] {
         let text = fs::read_to_string(page(name)).expect("it is there");
-        // Some tools remove what says that a page is ours.
+        // Some minifiers remove the `<meta>` tag that marks a page as Synod's.
         fs::write(page(name), text.replace("<meta", "<m")).expect("it can be written");
     }
     rename(folder.path(), "B");
@@ -295,7 +297,7 @@ fn a_page_that_somebody_has_edited_is_replaced_with_a_warning() {
     assert!(fs::read_to_string(page("index.html")).is_ok_and(|page| page.contains("B</title>")));
 }
 
-/// A hidden file is easily forgotten when a folder is copied.
+/// The list is in `.synod`, and a hidden file is easily left behind when a folder is copied.
 #[test]
 fn our_files_are_recognized_without_the_list_of_them() {
     let folder = deck();
@@ -309,7 +311,7 @@ fn our_files_are_recognized_without_the_list_of_them() {
     );
 }
 
-/// A record from a cloned repository proves nothing.
+/// `.synod` may come from a cloned repository, so being listed there is no reason to delete a file.
 #[test]
 fn only_files_that_are_as_synod_wrote_them_are_removed() {
     let folder = deck();
@@ -365,7 +367,7 @@ fn several_decks_are_written_together_or_not_at_all() {
     }
 }
 
-/// The visible files in a folder.
+/// Reads the files in a folder, except hidden ones.
 fn contents(folder: &Path) -> BTreeMap<String, Vec<u8>> {
     let visible = names(folder)
         .into_iter()

@@ -1,4 +1,4 @@
-//! Tests the contents of pages, and the promises of the shipped deck.
+//! Tests the generated pages: their markup, size and security, for small decks and the shipped one.
 
 use crate::deck::{HEADER, build, built, inputs, page, paxos};
 use expect_test::expect_file;
@@ -45,8 +45,8 @@ fn a_page_is_the_markup_that_themes_and_scripts_rely_on() {
     }
 }
 
-/// Removes the contents of some elements or attributes from a page, so that the golden files are
-/// readable.
+/// Replaces every inline script (if `tag` is `script`) or `<meta http-equiv>` tag with an ellipsis,
+/// so that the golden files are readable.
 fn without(page: &str, tag: &str) -> String {
     let open = if tag == "script" {
         "<script>"
@@ -113,7 +113,7 @@ fn a_role_looks_the_same_in_every_picture_and_in_captions() {
     );
 }
 
-/// The page finds the rule that ran by its position, even in a scene that leaves out some rules.
+/// The player looks up the rule that ran by its index, even in a scene that leaves out some rules.
 #[test]
 fn the_listing_has_a_block_for_each_rule_of_the_program() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t1\n");
@@ -246,7 +246,8 @@ fn no_page_of_our_deck_is_heavy() {
     no_page_is_heavy("Paxos", &built(&shipped()));
 }
 
-/// A slide loads in a moment, even on a phone: it has less than 65 KB, compressed.
+/// Asserts that every page of a single slide is below 65 KiB after gzip, so that it loads quickly
+/// even on a phone.
 pub fn no_page_is_heavy(deck: &str, site: &Site) {
     let has_all_slides = |name: &str| ["print.html", "deck.html"].contains(&name);
     for (name, bytes) in site.all_bytes().filter(|(name, _)| !has_all_slides(name)) {
@@ -257,7 +258,8 @@ pub fn no_page_is_heavy(deck: &str, site: &Site) {
     }
 }
 
-/// Ours is in three sizes, and this slide needs the smallest.
+/// The built-in player comes in three sizes, and this slide needs the smallest. An override
+/// replaces all of them.
 #[test]
 fn a_player_of_a_deck_s_own_is_on_every_page_that_plays() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
@@ -277,7 +279,7 @@ fn a_player_of_a_deck_s_own_is_on_every_page_that_plays() {
     }
 }
 
-/// Slides 2 and 3 play, and so does the cover, which says what to click by itself.
+/// Slides 2 and 3 are interactive. So is the cover, but it has its own prompt to click.
 #[test]
 fn the_first_slide_that_plays_explains_the_signs() {
     let rows = "0\t\t\t0\t1\t1\t1\n1\tA\tB\t1\t1\t1\t1\n2\tA\tB\t1\t1\t1\t1\n3\tA\tB\t1\t1\t1\t1\n";
@@ -512,12 +514,12 @@ fn the_style_has_the_same_limits_for_windows_as_the_crate() {
     }
 }
 
-/// The inputs of the deck in `content/`.
+/// Reads the deck in `content/`.
 pub fn shipped() -> Inputs {
     deck_in(&Path::new(ROOT).join("content"))
 }
 
-/// The inputs of the deck in a folder.
+/// Reads the deck in a folder, with its cached search results.
 pub fn deck_in(folder: &Path) -> Inputs {
     let mut files = BTreeMap::new();
     walk(folder, "", &mut files);
@@ -539,7 +541,7 @@ pub fn deck_in(folder: &Path) -> Inputs {
     }
 }
 
-/// Adds the files in a folder, by their paths in it.
+/// Adds all files below `folder` to `files`, keyed by `prefix` and their relative path.
 pub fn walk(folder: &Path, prefix: &str, files: &mut BTreeMap<String, Vec<u8>>) {
     for entry in fs::read_dir(folder).expect("the folder is there") {
         let path = entry.expect("it can be listed").path();

@@ -1,5 +1,5 @@
-//! The slides that a watch makes ahead of the whole build are those that this build makes.
-//! Otherwise they would be loaded twice, and show something wrong in between.
+//! Tests that the slides which `synod watch` renders before the full build equal those of the full
+//! build. Otherwise the browser would load them twice, and show something wrong in between.
 
 use crate::deck::built;
 use crate::page::shipped;

@@ -1,5 +1,5 @@
-//! What slides say about their runs must also be true when readers play them. Each test plays
-//! clicks that once made a slide's text wrong.
+//! Regression tests for the shipped slides: their texts must stay true whatever readers click. Each
+//! test replays clicks that once contradicted a slide.
 
 use crate::foretold::{self, deck};
 use crate::lessons::content;
@@ -13,7 +13,7 @@ use synod::simulation::fault::Fault;
 use synod::simulation::timeline::{self, Act, Click, Timeline, Until};
 use synod::simulation::world::World;
 
-/// The scenes of a deck.
+/// Reads the scenes of the deck in `folder`, which is relative to the repository.
 fn scenes(folder: &str) -> Vec<Scene> {
     content(
         folder,
@@ -22,7 +22,7 @@ fn scenes(folder: &str) -> Vec<Scene> {
     .scenes
 }
 
-/// The run of a slide.
+/// Returns the playable part of the scene on a slide.
 fn on_slide<'s>(scenes: impl IntoIterator<Item = &'s Scene>, slide: u32) -> &'s Play {
     let shows = |scene: &&Scene| scene.slides.iter().any(|shown| shown.value == slide);
     scenes
@@ -42,7 +42,7 @@ fn run(play: &Play, run: &str) -> Timeline {
     timeline::play(play.stage(seed), &clicks, Until::Rest).expect("it plays")
 }
 
-/// The values of a register in all actors of a role that are up.
+/// Returns the value of a register in each actor of a role that is up.
 fn held(play: &Play, world: &World, role: &str, register: &str) -> Vec<String> {
     let role = play.program.role(role).expect("it has the role");
     let mut registers = play.program.roles[role].registers.iter();
@@ -61,7 +61,9 @@ fn held(play: &Play, world: &World, role: &str, register: &str) -> Vec<String> {
         .collect()
 }
 
-/// Crashes the current leader at each of these moments, for ten seconds. Returns the complete run.
+/// Plays `initial_clicks`, and crashes the current leader at each of `crash_times_ms`. A leader is
+/// a server with `leader_state` in a register. With several crashes, each leader restarts after ten
+/// seconds, so that a majority remains.
 fn without_leaders(play: &Play, first: &[Click], leads: &str, moments: &[u32]) -> Timeline {
     let stage = play.stage(0);
     let role = play.program.role("server").expect("servers lead");

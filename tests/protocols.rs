@@ -1,4 +1,4 @@
-//! Checks the promises of the deck's protocols by searching them.
+//! Model-checks the protocols of the shipped deck, and provides search helpers for other tests.
 
 use std::ops::ControlFlow;
 use std::path::Path;
@@ -19,7 +19,7 @@ use synod::simulation::world::{Rules, Step, World};
 use synod::site::{self, Inputs, Progress};
 use synod::verify::session::News;
 
-/// A search over a cast of clients, proposers, acceptors and learners.
+/// A search of Paxos. `cast` has the numbers of clients, proposers, acceptors and learners.
 #[derive(Clone, Copy, Debug)]
 pub struct Search {
     pub cast: [u8; 4],
@@ -27,7 +27,7 @@ pub struct Search {
     pub crashes: bool,
     pub duplicates: bool,
     pub reduced: bool,
-    /// The number of random orders; 0 searches every order.
+    /// The number of random walks; 0 means an exhaustive search.
     pub walks: u32,
 }
 
@@ -69,7 +69,7 @@ pub const LOSSES: Faults = Faults {
     isolates: false,
 };
 
-/// Searches every order of this cast, with the limits of the protocol.
+/// Searches all states of this cast, with the protocol's default limits.
 pub fn explore(program: &Program, cast: &[u8], faults: Faults, reduced: bool) -> Finding {
     let limits = program.limits.iter().map(|(_, number)| *number).collect();
     let cluster = Cluster::new(cast, limits);
@@ -92,6 +92,7 @@ pub fn explore(program: &Program, cast: &[u8], faults: Faults, reduced: bool) ->
 }
 
 impl Search {
+    /// Runs the search. The flag is false if it found a counterexample that does not replay.
     pub fn report(&self, program: &Program) -> (Finding, bool) {
         let cluster = Cluster::new(&self.cast, vec![self.tries]);
         let rules = Rules {
@@ -186,7 +187,7 @@ fn reductions_change_no_verdict() {
     }
 }
 
-/// The outcomes of runs that start with this many acceptors down.
+/// Returns the outcomes of random walks that start with `n_dead` of `n_acceptors` acceptors down.
 fn outcomes(program: &Program, acceptors: u8, dead: usize, tries: i32) -> Vec<String> {
     let cluster = Cluster::new(&[2, 3, acceptors, 1], vec![tries]);
     let rules = Rules {

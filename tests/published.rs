@@ -1,6 +1,6 @@
-//! Tests protocols that others have published: a small deck for each in `tests/published/`, and texts
-//! in `tests/protocols/`. Our verdicts are those of the publications. A protocol passes its searches,
-//! and breaks without what its authors ask for.
+//! Tests protocols from the literature: small decks in `tests/published/`, and single files in
+//! `tests/protocols/`. Our verdicts must match the publications: each protocol passes its searches,
+//! and violates a claim without any of the rules that its authors require.
 
 use crate::deck::inputs;
 use crate::lessons::content;
@@ -17,7 +17,7 @@ use synod::site::Inputs;
 use synod::verify::cache::ResultCache;
 use synod::verify::{Searches, verify};
 
-/// The decks, and the maximum number of lines of their protocols.
+/// The name of each deck, and the maximum number of lines of its protocol.
 const DECKS: [(&str, usize); 22] = [
     ("abd-register", 60),
     ("alternating-bit", 40),
@@ -43,7 +43,7 @@ const DECKS: [(&str, usize); 22] = [
     ("suzuki-kasami", 45),
 ];
 
-/// The texts, and the maximum numbers of their lines.
+/// The name, the source and the maximum number of lines of each protocol without a deck.
 const TEXTS: [(&str, &str, usize); 11] = [
     ("bakery", include_str!("protocols/bakery.protocol"), 50),
     ("bully", include_str!("protocols/bully.protocol"), 45),
@@ -74,7 +74,8 @@ const TEXTS: [(&str, &str, usize); 11] = [
     ),
 ];
 
-/// The labelled lines of each text, with a search that violates the claim if they are left out.
+/// Each labelled line as (protocol, label, search, claim): without the line, the search finds a
+/// violation of the claim.
 const NEEDED: [(&str, &str, &str, &str); 19] = [
     (
         "bakery",
@@ -167,7 +168,7 @@ const NEEDED: [(&str, &str, &str, &str); 19] = [
     ),
 ];
 
-/// The number of lines without comments and blank lines.
+/// Counts the lines that are neither blank nor comments.
 fn lines(text: &str) -> usize {
     text.lines()
         .map(str::trim)
@@ -175,7 +176,6 @@ fn lines(text: &str) -> usize {
         .count()
 }
 
-/// The text of one of the protocols.
 fn text(name: &str) -> &'static str {
     TEXTS
         .iter()
@@ -194,8 +194,8 @@ fn deck_of(name: &str) -> Inputs {
     deck
 }
 
-/// The build searches each protocol and each scene. If a scene did not find what it looks for, or if
-/// a protocol broke one of its claims, there would be a message.
+/// The build searches each protocol and each scene. It would report a scene that does not find its
+/// run, and a protocol that violates one of its claims.
 #[test]
 fn published_decks_are_short_and_show_why_each_rule_is_needed() {
     for (name, most) in DECKS {
@@ -226,7 +226,7 @@ fn published_decks_are_short_and_show_why_each_rule_is_needed() {
     }
 }
 
-/// What the searches of a protocol report.
+/// Runs the searches of a protocol, and returns the diagnostics as plain text.
 fn messages(program: Program) -> String {
     let protocols = BTreeMap::from([("it".to_string(), Some(Arc::new(program)))]);
     let mut found = Diagnostics::new();
@@ -241,7 +241,7 @@ fn messages(program: Program) -> String {
     anstream::adapter::strip_str(&report::render(&found)).to_string()
 }
 
-/// The text of a protocol with another search, and without its goals.
+/// Parses a protocol without its goals, and with `search` in place of its own searches.
 fn with_search(text: &str, search: &str) -> Program {
     let claims = text
         .split("\n\n")
@@ -320,7 +320,7 @@ fn nobody_gets_a_turn_if_actors_need_not_act_or_messages_need_not_arrive() {
     }
 }
 
-/// Section 2 of the paper.
+/// See section 2 of Lamport, Shostak and Pease, "The Byzantine Generals Problem".
 #[test]
 fn three_generals_cannot_agree_if_one_is_a_traitor() {
     let found = messages(with_search(text("generals"), "every order of 3 generals"));

@@ -1,5 +1,6 @@
-//! Tests runs: search results can be shown, branches remain comparable, messages never appear or
-//! disappear without an event, and the deck's scenes open and end as its slides say.
+//! Tests simulated runs: search results can be replayed on a slide, branches remain comparable,
+//! messages never appear or disappear without an event, and the deck's scenes open and end as its
+//! slides say.
 
 use crate::foretold::{large, scenes};
 use crate::protocols::{BOUNDS, read};
@@ -48,7 +49,7 @@ fn register<'w>(rules: Rules<'_>, world: &'w World, actor: ActorId, name: &str) 
     &world.actors[usize::from(actor.0)].registers[at.expect("there is such a register")]
 }
 
-/// The run that a search found, in the form that a slide tells.
+/// Plays the moves that a search found as a scripted story, as a slide does.
 fn told(question: &Question<'_>, moves: &[moves::Move]) -> Timeline {
     let Question {
         rules,
@@ -85,7 +86,8 @@ fn told(question: &Question<'_>, moves: &[moves::Move]) -> Timeline {
     timeline
 }
 
-/// Whether a claim holds at the end of the run that a search found, in the form that a slide tells.
+/// Returns whether a claim holds after the moves have been serialised, parsed and played as a
+/// story.
 fn shown(question: &Question<'_>, moves: &[moves::Move], claim: ClaimId) -> bool {
     let Question {
         rules,
@@ -213,7 +215,7 @@ fn a_wait_that_a_crash_ends_begins_anew() {
     }
 }
 
-/// Both clients ask at once.
+/// Returns clicks on both clients at time 0.
 fn both_ask() -> Vec<Click> {
     [0, 1]
         .map(|client| Click {
@@ -223,8 +225,8 @@ fn both_ask() -> Vec<Click> {
         .to_vec()
 }
 
-/// The messages of a run, by sender, receiver and index on that channel, each with its times of
-/// departure and arrival.
+/// Returns the departure and arrival time of each message, keyed by sender, receiver and index on
+/// that channel.
 fn flights(timeline: &Timeline) -> BTreeMap<(ActorId, ActorId, u32), (u32, u32)> {
     let mut all = BTreeMap::new();
     for event in &timeline.events {
@@ -418,7 +420,8 @@ fn slide_6_is_in_sync_in_every_world() {
     assert_eq!((report.broken, report.complete), (None, true));
 }
 
-/// Searches from a world in which some acceptors are down.
+/// Searches from a world in which two of three acceptors have crashed. With `votes_first`, one of
+/// them has voted before its crash.
 fn without_acceptors(program: &Program, votes_first: bool) -> Finding {
     let cluster = Cluster::new(&[1, 2, 3, 1], vec![1]);
     let rules = Rules {

@@ -1,5 +1,5 @@
-//! The costs and messages of searches: limits on memory and time, restarts of actors, and warnings
-//! about everything that is not searched.
+//! Tests searches through whole builds: limits on memory and time, restarts, liveness claims, timed
+//! runs, and warnings about claims that no search checks.
 
 use crate::binary::synod_binary;
 use crate::deck::{HEADER, build, inputs};
@@ -18,7 +18,7 @@ use synod::simulation::world::{Rules, Step, World};
 use synod::site::{self, Inputs, Progress, Site};
 use synod::verify::session::News;
 
-/// A deck with one slide and one scene that plays this protocol.
+/// Returns a deck with one slide, whose scene plays `protocol` and has the keys in `scene`.
 fn deck(protocol: &str, scene: &str) -> Inputs {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let scenes = format!("[scene.a]\nslides = [0]\nprotocol = \"p\"\n{scene}");
@@ -30,19 +30,21 @@ fn deck(protocol: &str, scene: &str) -> Inputs {
     deck
 }
 
+/// Asserts that the deck builds, and returns the diagnostics.
 fn builds(protocol: &str, scene: &str) -> String {
     let (site, messages) = build(&deck(protocol, scene));
     assert!(site.is_some(), "{messages}");
     messages
 }
 
+/// Asserts that the build fails, and returns the diagnostics.
 fn fails(protocol: &str, scene: &str) -> String {
     let (site, messages) = build(&deck(protocol, scene));
     assert!(site.is_none(), "it builds");
     messages
 }
 
-/// The warnings about a deck without mistakes.
+/// Asserts that the deck builds, and returns all warnings, including the optional ones.
 fn advice(protocol: &str, scene: &str) -> String {
     let mut deck = deck(protocol, scene);
     deck.extras.advice = true;
@@ -442,7 +444,7 @@ fn random_orders_remember_no_more_than_fits() {
     );
 }
 
-/// `synod watch` also reports the verdict on such a scene.
+/// The scene is that of `a_scene_may_open_with_any_number_of_messages_that_wait`.
 #[test]
 fn a_watch_tells_what_came_of_a_search_however_many_messages_wait() {
     let clicks: Vec<String> = (1..=9).map(|nth| format!("\"starter {nth}\"")).collect();
@@ -763,7 +765,8 @@ fn a_story_may_end_in_a_loop() {
     );
 }
 
-/// A register changes back if its first value is chosen again, but that cannot go on forever.
+/// A story may reset a register by choosing its initial value again, but that is no loop of the
+/// protocol.
 #[test]
 fn a_story_cannot_end_in_a_loop_of_first_values() {
     let text = "role voter outside
@@ -859,7 +862,8 @@ fn a_register_may_be_called_like_a_word_of_another_role() {
     builds(&text, "cast = { client = 1, server = 1 }\n");
 }
 
-/// Two processes that look at each other. Each may enter only again and again.
+/// Two processes that read each other's state. `enter` is enabled only intermittently, so it needs
+/// strong fairness (`fairly`).
 pub const TURNS: &str = "role process, processes
     state = out or waiting or inside
     action come
@@ -927,7 +931,7 @@ fn a_scene_shows_a_run_after_which_something_is_impossible() {
             .count()
     };
     assert!(shown(&site) > 0);
-    // The run is kept, and checked before it is shown again.
+    // The second build takes the run from the cache, and validates it before showing it.
     let (again, _) = build(&Inputs {
         checks: site.checks.clone(),
         ..deck(FORKS, scene)
@@ -1067,7 +1071,8 @@ search every order of 1 client, 1 server{search}
     );
 }
 
-/// A lock that expires, and holders that release it in time or too late.
+/// Returns a protocol with a lock that expires after 5,000 ms. `hold_ms` is the range of time for
+/// which clients hold it.
 fn lease(lets_go: &str, search: &str) -> String {
     format!(
         "role client outside
@@ -1139,7 +1144,7 @@ fn a_lease_holds_on_a_clock_and_in_no_order() {
     assert!(run <= 4, "{messages}");
 }
 
-/// A result that depended on a clock is not reused when the scene is searched in every order.
+/// The cached result of timed runs is not reused when the scene is searched in every order.
 #[test]
 fn a_scene_is_searched_again_when_its_protocol_leaves_the_clock() {
     let scene = "cast = { client = 2, lock = 1 }\ndrive = \"auto\"\nseeds = [1, 2]";
@@ -1205,7 +1210,8 @@ fn runs_on_a_clock_are_the_same_on_any_number_of_threads() {
     assert!(found.iter().all(|one| *one == found[0]), "{found:#?}");
 }
 
-/// A watcher that hears nothing for a long time, which a single lost message cannot cause.
+/// Heartbeats with an invariant that only eight consecutive losses can violate, which in practice
+/// takes a partition.
 const BEATING: &str = "role owner outside
     asked = no or yes
     action ask by hand
@@ -1289,7 +1295,7 @@ fn on_a_clock_partitions_cut_actors_off_for_a_while() {
     );
 }
 
-/// Servers that never stop sending, and so a demo that cannot end.
+/// Servers that never stop sending, so that a demo cannot end.
 #[cfg(target_os = "linux")]
 const FLOOD: &str = "role client outside
     sent = no or yes
@@ -1325,7 +1331,7 @@ fn a_demo_that_never_ends_is_a_mistake_before_it_takes_the_memory() {
     );
 }
 
-/// Runs `synod verify` on a deck with this much memory, in kB.
+/// Runs `synod verify` on a deck, with its virtual memory limited to `kilobytes`.
 #[cfg(target_os = "linux")]
 fn verified_in(kilobytes: u32, protocol: &str, scenes: &str) -> std::process::Output {
     let folder = tempfile::TempDir::new().expect("a folder can be made");
@@ -1348,8 +1354,8 @@ fn verified_in(kilobytes: u32, protocol: &str, scenes: &str) -> std::process::Ou
         .expect("a shell starts")
 }
 
-/// Where readers decide which message arrives next, others arrive at once. Their receivers may then
-/// act again and again before the next move.
+/// When readers choose which message arrives next, all other messages arrive at once, and their
+/// receivers may act several times before the next move. The states in between must be checked too.
 #[test]
 fn what_is_broken_only_while_a_message_is_handled_is_found() {
     let program = read(
@@ -1394,8 +1400,8 @@ invariant settled
     assert!(found.broken.is_some(), "{found:?}");
 }
 
-/// Claims that look at too much are not judged on the page. A list has up to 32 entries, but a
-/// limit says that there are fewer.
+/// The player skips claims that are too expensive. The cost estimate must use the declared limit,
+/// not the maximum list length of 32.
 #[test]
 fn a_claim_about_entries_up_to_a_limit_costs_as_much_as_the_limit_says() {
     let program = read(

@@ -1,4 +1,5 @@
-//! Tables with unusual sizes and shapes.
+//! Builds decks from huge, oddly formatted or random input. No build may panic, hang or flood the
+//! terminal.
 
 use crate::deck::{HEADER, build, built, inputs, page};
 use crate::slides;
@@ -85,6 +86,7 @@ fn no_caption_takes_long() {
         "![a](b c) ",
         "a \"b\" ",
     ] {
+        // Just below the maximum size of a cell.
         let caption = piece.repeat(65_000 / piece.len()) + "a";
         let began = std::time::Instant::now();
         build(&inputs(
@@ -220,7 +222,7 @@ fn notes_never_reach_a_page() {
 }
 
 proptest! {
-    // The same cases every time, so that a mistake is found where it is made.
+    // A fixed seed makes a bug fail in the commit that introduces it, not in a random later one.
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(sized(1, 2)), ..ProptestConfig::default() })]
 
     #[test]
@@ -242,7 +244,8 @@ proptest! {
             let (_, caption) = page.split_once("<div class=\"caption\"").expect("it has one");
             let (_, caption) = caption.split_once('>').expect("it begins");
             let (caption, _) = caption.split_once("</div>").expect("it ends");
-            // The styles in formulas are not the author's.
+            // The MathML of formulas has `style` attributes, which come from Synod and not from the
+            // author.
             let outside = |part: &str| part.split_once("</math>").map_or(part, |(_, after)| after).to_string();
             let caption: String = caption.split("<math").map(outside).collect();
             let tags: String = caption.split('<').skip(1).filter_map(|tag| tag.split_once('>')).map(|(tag, _)| format!("<{tag}>")).collect();

@@ -1,4 +1,5 @@
-//! Tables as spreadsheets save them: `tests/spreadsheets` holds the same table from several programs.
+//! Tests reading slide tables from spreadsheet files. `tests/spreadsheets` holds the same table as
+//! saved by several programs.
 
 use crate::command::{said, synod};
 use crate::deck::{HEADER, build, built, inputs, page};
@@ -34,7 +35,7 @@ fn a_table_means_the_same_whichever_program_saved_it() {
     }
 }
 
-/// A deck whose only table is this file.
+/// Returns a deck whose only table is this file.
 pub fn saved_as(name: &str, table: &[u8]) -> Inputs {
     let mut deck = inputs(b"", "");
     deck.content.files.remove("slides.tsv");
@@ -42,14 +43,14 @@ pub fn saved_as(name: &str, table: &[u8]) -> Inputs {
     deck
 }
 
-/// A workbook as small as a program may write it: its sheets with their rows, as XML. A sheet whose
-/// name begins with `hidden` is hidden.
+/// Builds a minimal XLSX file from the name and the XML rows of each sheet. A sheet whose name
+/// begins with `hidden` is hidden.
 pub fn workbook(sheets: &[(&str, &str)]) -> Vec<u8> {
     formatted(&[], sheets)
 }
 
-/// The same with some formats for numbers, which cells name by their position, from 1. `id 14`
-/// is a built-in one.
+/// Like `build_xlsx`, with number formats. A cell refers to one by its position, counted from 1. A
+/// format such as `id 14` is a built-in one.
 fn formatted(formats: &[&str], sheets: &[(&str, &str)]) -> Vec<u8> {
     const MAIN: &str = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
     const OFFICE: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
@@ -76,6 +77,7 @@ fn formatted(formats: &[&str], sheets: &[(&str, &str)]) -> Vec<u8> {
          Target='xl/workbook.xml'/></Relationships>"
     );
     let (mut codes, mut styles) = (String::new(), "<xf/>".to_string());
+    // Ids below 164 are reserved for built-in formats.
     for (nth, code) in (200..).zip(formats) {
         if let Some(built_in) = code.strip_prefix("id ") {
             styles += &format!("<xf numFmtId='{built_in}'/>");
@@ -95,7 +97,7 @@ fn formatted(formats: &[&str], sheets: &[(&str, &str)]) -> Vec<u8> {
     packed(files)
 }
 
-/// A spreadsheet of LibreOffice with these sheets, as XML.
+/// Builds an OpenDocument spreadsheet from the XML of its sheets.
 fn open_document(sheets: &str) -> Vec<u8> {
     const NAMES: &str = "urn:oasis:names:tc:opendocument:xmlns";
     let content = format!(
@@ -119,7 +121,7 @@ pub fn packed(files: Vec<(String, String)>) -> Vec<u8> {
     archive.finish().expect("it can be packed").into_inner()
 }
 
-/// A row whose cells are these texts.
+/// Returns the XML of an XLSX row. A cell that begins with `=` is raw XML, any other is a string.
 pub fn row(number: usize, cells: &[&str]) -> String {
     let cell = |(column, text): (char, &&str)| match text.strip_prefix('=') {
         Some(value) => format!("<c r='{column}{number}'>{value}</c>"),
@@ -231,7 +233,7 @@ fn east_asian_dates_and_times_are_not_shown_as_numbers() {
     }
 }
 
-/// Numbers for Synod may have any format, too.
+/// A numeric setting such as `opacity` may have any number format.
 #[test]
 fn a_setting_is_the_number_behind_its_cell() {
     let cell = |column, style, value| format!("<c r='{column}2' s='{style}'><v>{value}</v></c>");
@@ -283,7 +285,7 @@ fn a_row_is_hidden_however_the_file_says_so() {
     }
 }
 
-/// What cannot be read may be what says that a row is hidden.
+/// The unreadable part might be the one that marks a row as hidden.
 #[test]
 fn a_spreadsheet_that_cannot_be_read_completely_is_a_mistake() {
     let rows = |cell: &str| row(1, &["title", "subtitle"]) + &row(2, &["One", cell]);
@@ -491,6 +493,7 @@ fn a_file_that_is_no_spreadsheet_says_what_it_is() {
             "a text file with cells between commas",
         ),
         (
+            // The signature of an OLE container, in which Excel stores encrypted workbooks.
             b"\xD0\xCF\x11\xE0\xA1\xB1\x1A\xE1",
             "save it without a password",
         ),
@@ -518,8 +521,8 @@ fn what_a_spreadsheet_has_spoilt_is_a_warning() {
     }
 }
 
-/// Excel needs a byte order mark to know that a file is UTF-8, and takes a text for a formula if it
-/// begins with one of these signs.
+/// Excel needs a byte order mark to recognise UTF-8, and treats a cell as a formula if it begins
+/// with `=`, `+`, `-` or `@`.
 #[test]
 fn tables_that_synod_writes_can_be_opened_in_excel() {
     let folder = TempDir::new().expect("a folder can be made");
@@ -548,7 +551,7 @@ fn tables_that_synod_writes_can_be_opened_in_excel() {
     }
 }
 
-/// Windows hides the end of a name, so that `slides.tsv` may be called `slides.tsv.txt`.
+/// Windows hides file extensions, so what looks like `slides.tsv` may be `slides.tsv.txt`.
 #[test]
 fn a_file_with_nearly_the_right_name_is_found() {
     for (there, needed, expected) in [
@@ -633,7 +636,7 @@ fn a_copy_of_the_table_that_is_not_read_is_a_warning() {
     }
 }
 
-/// People write a title above a table, and word processors write spaces at which no line breaks.
+/// People write a title above a table, and word processors insert non-breaking spaces.
 #[test]
 fn what_people_add_to_a_table_makes_no_difference() {
     let expected = built(&inputs(b"title\tsubtitle\nOne, two\tText\n", "")).files;

@@ -11,7 +11,7 @@ use synod::scene::{Scene, proof};
 use synod::simulation::timeline::{Stage, Until, play};
 use synod::story;
 
-/// The scenes with sentences by their authors.
+/// Returns the scenes whose stories have sentences written by the author.
 fn told(scenes: &BTreeMap<String, Scene>) -> impl Iterator<Item = (&str, &Play)> {
     let plays = scenes
         .iter()
@@ -46,7 +46,7 @@ fn stories_of_other_protocols_can_be_told() {
     expect_file!["golden/stories-of-others.txt"].assert_eq(&in_words(&scenes));
 }
 
-/// The sentences of the protocol about the events in each beat.
+/// Returns, for each beat, the sentences that the protocol says about its events.
 fn sentences(play: &Play) -> Vec<Vec<String>> {
     let said = |nth| {
         play.story
@@ -173,7 +173,7 @@ fn a_translated_story_is_the_same_run() {
     assert_ne!(words("de").of("beat_of"), words("en").of("beat_of"));
 }
 
-/// A scene with two proposers, which have requests from the start, and three acceptors.
+/// Builds a Paxos scene with the given keys. Its two proposers have requests from the start.
 fn election(scene: &str) -> Play {
     let paxos = file("lessons/paxos-without/protocols/paxos.protocol");
     let cast = "cast = { proposer = 2, acceptor = 3, learner = 1 }";
@@ -212,7 +212,7 @@ fn a_story_comes_to_the_claim_that_it_names() {
     assert!(play.story.comes_to(1).is_none() && play.story.comes_to(2).is_some());
 }
 
-/// Where nothing more has to happen, the sentence that says so has no events.
+/// If a liveness claim fails because the run simply stops, the sentence that says so has no events.
 #[test]
 fn a_verdict_comes_with_the_sentence_that_waits_for_it() {
     let protocol = "role server
@@ -233,7 +233,7 @@ eventually news_spreads
     assert!(story.comes_to(0).is_none() && story.comes_to(1).is_some());
 }
 
-/// The sentences of a scene that has no story.
+/// Returns the sentences that are generated for a scene without a story.
 fn found(protocol: &str, scene: &str) -> Vec<String> {
     let scene = format!("[scene.it]\nprotocol = \"it\"\n{scene}");
     let scenes = foretold::read("en", &[("it", protocol.into())], scene.as_bytes());
@@ -318,8 +318,8 @@ role server
     assert_eq!(isolated[2..], ["Server 1 takes 1.", "Server 1 takes 2."]);
 }
 
-/// A reader may strike out a line, and then this message may never be sent.
-/// Chance never puts the same messages under way again, but nothing new happens.
+/// With random latencies, the same messages are never in flight twice, although nothing new
+/// happens.
 #[test]
 fn a_demo_ends_when_the_same_happens_again_and_again() {
     let scene = "[scene.one]\nprotocol = \"gossip\"\ncast = { node = 6 }\ndrive = \"auto\"\n\
@@ -333,6 +333,7 @@ fn a_demo_ends_when_the_same_happens_again_and_again() {
     assert!(story.beats.len() < 15, "{} sentences", story.beats.len());
 }
 
+/// A reader may strike out a line, and then this message may never be sent.
 #[test]
 fn a_sentence_is_true_only_if_its_messages_arrive() {
     let scenes = foretold::scenes();

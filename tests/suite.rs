@@ -1,4 +1,4 @@
-//! How thorough the tests are: `tests/run` is quick, `tests/run full` sets `SYNOD_TESTS=full`.
+//! Selects the size of the tests: `tests/run` is quick, `tests/run full` sets `SYNOD_TESTS=full`.
 
 /// Returns the first value in the quick suite and the second in the full one.
 pub fn sized<T>(quick: T, full: T) -> T {

@@ -1,4 +1,4 @@
-//! What an edit on a page writes into a table: texts stay texts, and workbooks stay valid.
+//! Tests edits that write to a slide table: texts never become formulas, and workbooks stay valid.
 
 use crate::command::{said, synod};
 use crate::deck::{build, built, page};
@@ -15,7 +15,7 @@ const SHEET: &str = "xl/worksheets/1.xml";
 const BOOK: &str = "xl/workbook.xml";
 const TABLE: &str = "xl/tables/1.xml";
 
-/// Answers the request of a page, and writes its changes into the deck.
+/// Sends a request from the editor, applies its changes to the deck, and returns the response.
 fn request(deck: &mut Inputs, request: &Value) -> Value {
     let before = deck.clone();
     let mut write = |files: &[FileChange]| {
@@ -31,7 +31,7 @@ fn request(deck: &mut Inputs, request: &Value) -> Value {
         .0
 }
 
-/// The caption of a page, as the editor lists it.
+/// Returns the editor's entry for the caption of a page.
 fn caption(deck: &mut Inputs, page: &str) -> Value {
     let answer = request(deck, &json!({ "do": "texts", "page": page }));
     let texts = answer["texts"]
@@ -62,18 +62,18 @@ fn change_slide(deck: &mut Inputs, row: usize, act: &Value) {
     assert!(answer["saved"].is_string(), "{answer}");
 }
 
-/// A deck in a workbook with these rows below the header. Its sheet is called `My slides`.
+/// Returns a deck in a workbook with these rows below the header. Its sheet is called `My slides`.
 fn in_workbook(rows: &str) -> Inputs {
     with_columns(&[], rows)
 }
 
-/// The same with more columns.
+/// Like `xlsx_deck`, with columns after `title` and `subtitle`.
 fn with_columns(more: &[&str], rows: &str) -> Inputs {
     let rows = row(1, &[&["title", "subtitle"], more].concat()) + rows;
     saved_as("slides.xlsx", &workbook(&[("My slides", &rows)]))
 }
 
-/// The files in the workbook of a deck.
+/// Returns the path and the XML of each file in the deck's workbook.
 fn parts(deck: &Inputs) -> Vec<(String, String)> {
     let bytes = Cursor::new(&deck.content.files["slides.xlsx"]);
     let mut archive = ZipArchive::new(bytes).expect("it is an archive");
@@ -95,7 +95,7 @@ fn assert_has(deck: &Inputs, path: &str, expected: &str) {
     assert!(text.contains(expected), "{expected}: {text}");
 }
 
-/// Adds XML to the end of a file of the workbook, which may be new.
+/// Inserts XML before the last closing tag of a file in the workbook, or creates that file.
 fn add(deck: &mut Inputs, path: &str, xml: &str) {
     let mut parts = parts(deck);
     match parts.iter_mut().find(|part| part.0 == path) {
@@ -107,7 +107,7 @@ fn add(deck: &mut Inputs, path: &str, xml: &str) {
         .insert("slides.xlsx".to_string(), packed(parts));
 }
 
-/// Makes these cells of the first two columns a table of Excel.
+/// Declares a range in the first two columns as an Excel table.
 fn add_table(deck: &mut Inputs, cells: &str) {
     let link = "<Relationships><Relationship Id='t' Type='x/table' Target='../tables/1.xml'/>\
                 </Relationships>";
@@ -185,6 +185,7 @@ fn a_text_that_excel_cannot_hold_is_refused() {
         ("a\u{fffe}".to_string(), "U+FFFE"),
         ("a\u{ffff}".to_string(), "U+FFFF"),
         ("a\u{b}b".to_string(), "U+000B"),
+        // Excel allows 32,767 UTF-16 code units in a cell, and the emoji takes two.
         ("a".repeat(32_766) + "😀", "32,768 characters"),
     ] {
         let answer = write_caption(&mut deck, "index.html", &text);

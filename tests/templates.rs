@@ -1,9 +1,9 @@
-//! Broken templates: whatever they contain, the build reports a mistake with its place.
+//! Tests custom templates: whatever is wrong with one, the build reports it with its position.
 
 use crate::deck::{HEADER, build, inputs};
 use synod::site::Inputs;
 
-/// A deck with these files among its templates.
+/// Returns a deck with one slide and these template files.
 fn deck(templates: &[(&str, &str)]) -> Inputs {
     let mut deck = inputs(format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n").as_bytes(), "");
     for (path, text) in templates {

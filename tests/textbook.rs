@@ -20,7 +20,7 @@ use synod::simulation::settle::Drive;
 use synod::simulation::world::{Rules, World};
 use synod::site::{self, content::Content};
 
-/// Their names, their texts, and the maximum numbers of lines without comments.
+/// The name, the source and the maximum number of lines (without comments) of each protocol.
 const TEXTS: [(&str, &str, usize); 7] = [
     ("raft", include_str!("protocols/raft.protocol"), 110),
     ("log", include_str!("protocols/log.protocol"), 120),
@@ -38,7 +38,6 @@ const BOUNDS: Bounds = Bounds {
     threads: 2,
 };
 
-/// The text of one of them.
 pub fn text(name: &str) -> &'static str {
     TEXTS
         .iter()
@@ -163,7 +162,8 @@ const NEEDED: &[Needed] = &[
     ),
 ];
 
-/// What the text calls a claim: `agreement`, `never decreases acceptor.highest`.
+/// Returns a claim's name as written in a protocol: `agreement`,
+/// `never decreases acceptor.highest`.
 fn called(claim: &Claim) -> String {
     let Claim { name, .. } = claim;
     claim.never().map_or(name.clone(), |never| {
@@ -171,7 +171,7 @@ fn called(claim: &Claim) -> String {
     })
 }
 
-/// The program with only this claim, besides its goals.
+/// Removes all claims except the goals and the named one.
 fn only(program: &Program, claim: &str) -> Program {
     assert!(
         program.claims.iter().any(|it| called(it) == claim),
@@ -182,12 +182,12 @@ fn only(program: &Program, claim: &str) -> Program {
     })
 }
 
-/// The program without all other invariants.
+/// Removes all invariants except the named one.
 fn no_invariant_but(program: &Program, claim: &str) -> Program {
     with_claims(program, |_, it| !it.is_invariant() || it.name == claim)
 }
 
-/// Whether the only search of a program finds a violation, with the report of the search.
+/// Runs the program's first search. Returns whether it violates a claim, and the report.
 fn breaks(program: &Program) -> (bool, Finding) {
     let search = &program.searches[0];
     let cluster = Cluster::new(&search.cast, search.limits.clone());
@@ -269,7 +269,8 @@ const FIGURE_8: &str = "[scene.a]\nslides = [0]\nprotocol = \"raft\"\n\
 /// On the way to (c), server 2 crashes too.
 const CRASH: &str = ", \"kill server 2\"";
 
-/// A deck with that scene, searched up to `states` states, with the diagnostics.
+/// Reads a deck with the scene of figure 8, searched up to `states_max` states. Returns its content
+/// and the diagnostics.
 fn figure_8(crash: &str, more: &str, states: u32) -> (Content, String) {
     let scene = FIGURE_8
         .replace("CRASH", crash)
@@ -315,7 +316,7 @@ fn searched(play: &Play, program: &Program) -> Finding {
     breadth::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
 }
 
-/// The sentences of a run from the opening of the scene.
+/// Replays moves from the opening of the scene, and returns what the protocol says about them.
 fn told(play: &Play, moves: &[Move]) -> Vec<String> {
     let mut world = play.searched();
     let steps = moves::replay(play.rules(), &mut world.clone(), moves, Drive::Step);
@@ -329,7 +330,6 @@ fn told(play: &Play, moves: &[Move]) -> Vec<String> {
         .collect()
 }
 
-/// Whether the run has this sentence.
 fn says(said: &[String], words: &str) -> bool {
     said.iter().any(|it| it == words)
 }
@@ -376,7 +376,7 @@ fn without_the_own_term_line_a_scene_finds_figure_8() {
     );
 }
 
-/// The search proceeds level by level, so no run is shorter.
+/// The search is breadth-first, so no run is shorter.
 #[test]
 #[ignore = "slow: tests/run full"]
 fn without_the_own_term_line_figure_8_is_the_shortest_run() {

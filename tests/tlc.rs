@@ -76,7 +76,7 @@ enum Verdict {
     Fails,
 }
 
-/// The name of a claim in the module.
+/// Returns the name of a claim in the TLA+ module.
 fn named(claim: &Claim) -> String {
     let name = claim.name.replace('.', "_");
     claim.never().map_or(name.clone(), |never| {
@@ -168,7 +168,7 @@ fn shipped(name: &str) -> Program {
     read(&fs::read_to_string(path).expect("the protocol is there"))
 }
 
-/// A command that runs a class of TLC in Java, using only the local network interface.
+/// Returns a command that runs a Java class of TLC, using only the loopback interface.
 fn java(folder: &Path, port: u16, class: &str) -> Command {
     let jar = Path::new(env!("SYNOD_ROOT")).join("target/tools/tla2tools.jar");
     assert!(
@@ -191,6 +191,7 @@ fn java(folder: &Path, port: u16, class: &str) -> Command {
 
 fn tlc(folder: &Path, config: &str, module: &str) -> Verdict {
     let mut command = java(folder, 0, "tlc2.TLC");
+    // `-deadlock` turns the check for deadlocks off: a protocol may come to rest.
     command.args(["-workers", "2", "-deadlock", "-config", config, module]);
     let output = command.output().expect("Java is installed by tests/run");
     verdict(&String::from_utf8_lossy(&output.stdout))
@@ -460,7 +461,8 @@ fn tlc_finds_as_many_states_where_something_is_chosen() {
 fn tlc_finds_as_many_states_where_actors_look_at_each_other() {
     for (name, case) in [("dijkstra", case(&[4], &[4])), ("bakery", case(&[2], &[2]))] {
         let mut program = read(&text(name));
-        // Where something must eventually happen, every arrival counts.
+        // With an `eventually` claim, the module distinguishes more states: it counts every
+        // arrival.
         program
             .claims
             .retain(|claim| claim.kind != ClaimKind::Eventually);
@@ -505,7 +507,7 @@ fn tlc_finds_as_many_states_where_messages_are_counted() {
     with_crashes(&[3], &[]).agrees(&program);
 }
 
-/// Whoever owns the pigeons may send them for ever.
+/// An owner can send letters forever, so only bounds make this protocol finite.
 const PIGEONS: &str = "role owner outside
     letters = 0
     heard = 0
@@ -594,7 +596,7 @@ fn tlc_finds_as_many_states_where_actors_are_told_of_crashes() {
     case(&[3], &[]).agrees(&read(HIERARCHY));
 }
 
-/// Whether messages may get lost while something must happen.
+/// Whether messages may get lost while an `eventually` claim is checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Losses {
     None,
@@ -602,7 +604,7 @@ enum Losses {
     Fair,
 }
 
-/// Whether all that must eventually happen does so, according to our search and to TLC.
+/// Returns whether all `eventually` claims hold according to our search, and according to TLC.
 fn happens(case: Case, program: &Program, losses: Losses) -> (bool, bool) {
     let (losses, fair_losses) = (losses != Losses::None, losses == Losses::Fair);
     let cluster = Cluster::new(case.cast, case.limits.to_vec());
@@ -700,7 +702,7 @@ eventually an_answer
     some c in clients: c.answered = yes
 ";
 
-/// The text of a published protocol.
+/// Reads a protocol in `tests/protocols/`.
 fn text(name: &str) -> String {
     let path = format!("{}/tests/protocols/{name}.protocol", env!("SYNOD_ROOT"));
     fs::read_to_string(path).expect("the protocol is there")
@@ -834,7 +836,7 @@ fn both_refute_a_protocol_without_one_of_its_lines() {
     }
 }
 
-/// A process that ends with the test.
+/// A child process that is killed when the test ends.
 struct Running(Child);
 
 impl Drop for Running {
@@ -938,8 +940,8 @@ fn export_writes_a_module_and_a_configuration_for_each_search_in_every_order() {
     assert!(err.contains("did you mean `primary`?"), "{err}");
 }
 
-/// Generates a rule from a number. It has nested loops whose lines change what earlier lines have
-/// changed.
+/// Generates a protocol from a seed. Its rules have nested loops, whose lines overwrite what
+/// earlier lines have assigned.
 fn loops(nth: u32) -> String {
     let mut text = String::from(
         "role node\n    x = 0\n    t[node] = 0\n    u[node] = 0\n    s = {}\n\n    action go\n        \
@@ -952,7 +954,7 @@ fn loops(nth: u32) -> String {
     text + "search every order of 2 nodes\n"
 }
 
-/// Adds lines inside the loops over these members, or directly in the rule if there are none.
+/// Appends random statements to `text`. `loop_variables` are those of the enclosing loops.
 fn lines(chance: &mut Stream, members: &mut Vec<&str>, text: &mut String) {
     let indent = " ".repeat(8 + 4 * members.len());
     for _ in 0..1 + chance.below(4) {

@@ -1,4 +1,4 @@
-//! Tells small traces, as TLC, Apalache and Quint write them.
+//! Tests `synod trace`, which turns traces from TLC, Apalache and Quint into slides.
 
 use crate::binary::synod_binary;
 use crate::command::{said, synod};
@@ -41,14 +41,14 @@ State 4: <Sell line 12, col 3 to line 14, col 20 of module Seat>
 16 states generated, 9 distinct states found, 2 states left on queue.
 "#;
 
-/// A folder with a trace in it.
+/// Returns a temporary folder that contains a trace.
 fn with(name: &str, trace: &str) -> TempDir {
     let folder = TempDir::new().expect("a folder can be made");
     fs::write(folder.path().join(name), trace).expect("it can be written");
     folder
 }
 
-/// Tells a trace in the folder `trace`, and returns the texts of its slides.
+/// Runs `synod trace` on a trace, and returns the texts of the resulting slides.
 fn told(name: &str, trace: &str) -> String {
     let folder = with(name, trace);
     let output = synod(folder.path(), &["trace", name, "trace"]);
@@ -57,7 +57,7 @@ fn told(name: &str, trace: &str) -> String {
     slides(&folder.path().join("trace"))
 }
 
-/// The label, the headline and the caption of each slide.
+/// Returns the label, the headline and the caption of each slide, one slide per line.
 fn slides(deck: &Path) -> String {
     rows(&fs::read_to_string(deck.join("content/slides.tsv")).expect("it was written"))
 }
@@ -73,7 +73,7 @@ fn rows(table: &str) -> String {
     table.lines().skip(1).map(|line| row(line) + "\n").collect()
 }
 
-/// The same without files, followed by the messages.
+/// Like `convert_with_cli`, but in memory. The diagnostics follow the slides.
 fn told_at_once(name: &str, trace: &str) -> String {
     let source = read::source(name, trace.into());
     let written = read::read(&source).unwrap_or_else(|mistake| panic!("{mistake:?}"));
@@ -210,7 +210,7 @@ fn traces_in_json_are_told() {
     );
 }
 
-/// Since 2026, TLC writes both parts into a counterexample.
+/// Since 2026, TLC nests `action` and `state` in a `counterexample` object.
 #[test]
 fn traces_of_a_newer_tlc_are_told() {
     let older = r#"{"action": [[[1, {"n": 0}], {"name": "Add"}, [2, {"n": 5}]]],
@@ -222,7 +222,7 @@ fn traces_of_a_newer_tlc_are_told() {
     );
 }
 
-/// Apalache says only in variables of its own that runs repeat, and what they break.
+/// Apalache records the loop and the violated property only in auxiliary variables.
 #[test]
 fn a_loop_of_apalache_is_told() {
     let state = |n: u8, saved: u8, is_in_loop: bool| {
@@ -500,7 +500,7 @@ fn of_a_long_trace_the_end_is_told() {
     );
 }
 
-/// A running command, which ends with the test.
+/// A child process that is killed when the test ends.
 struct Running(std::process::Child);
 
 impl Drop for Running {

@@ -1,4 +1,4 @@
-//! A deck in two languages: one folder with one table of translations.
+//! Tests translated decks: `synod translate`, and builds with a table in `translations/`.
 
 use crate::command::{said, synod};
 use crate::deck::{build, inputs};
@@ -17,7 +17,7 @@ const PROTOCOL: &str = "role client\n    asked = no or yes  \"asked\"\n    actio
 const SLIDES: &str = "title\tquestion\theadline\tsubtitle\tscene\nPaying\tHow often?\tOnce only\t\
     See [here](pay).\t\nPaying\tHow often?\tOnce only\tLook.\tpay\n";
 
-/// A deck on the disk.
+/// Writes a small deck to a temporary folder.
 fn deck() -> TempDir {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let content = folder.path().join("content");
@@ -182,7 +182,7 @@ fn a_translation_has_its_own_mistakes() {
     );
 }
 
-/// Who writes German slides may not have said so.
+/// An author who writes German slides may not have set `language`, whose default is English.
 #[test]
 fn a_deck_is_translated_into_another_language() {
     let folder = deck();
@@ -270,7 +270,8 @@ fn the_translation_of_a_hidden_slide_is_still_needed() {
     assert_eq!(messages.matches("no longer has").count(), 1, "{messages}");
 }
 
-/// The first German page of a deck with these rows in its translation, and the advice about it.
+/// Builds a deck with these rows in its German translation. Returns the first German page and the
+/// warnings.
 fn with_translation(slides: &str, rows: &str) -> (String, String) {
     let mut deck = inputs(slides.as_bytes(), SCENES);
     deck.extras.advice = true;

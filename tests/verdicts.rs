@@ -1,4 +1,4 @@
-//! Small protocols for which searches once gave a wrong verdict, each with the correct one.
+//! Regression tests for the checker: small protocols for which a search once gave a wrong verdict.
 
 use crate::deck::{HEADER, inputs, paxos};
 use crate::protocols::read;
@@ -48,12 +48,12 @@ struct Asked<'a> {
     cast: &'a [u8],
     drive: Drive,
     faults: Faults,
-    /// The steps before the start.
+    /// Steps that are applied before the search starts.
     before: &'a [Step],
 }
 
 impl Asked<'_> {
-    /// Calls `with` with the question, first with reductions and then without.
+    /// Calls `check` with the search spec, first with reductions and then without.
     fn ask(&self, with: &mut dyn FnMut(&Question<'_>)) {
         let program = read(self.text);
         let limits = program.limits.iter().map(|(_, number)| *number).collect();
@@ -81,7 +81,7 @@ impl Asked<'_> {
         }
     }
 
-    /// The result of a full search, which must be the same with and without reductions.
+    /// Searches exhaustively, and asserts that reductions do not change the result.
     fn found(&self) -> Found {
         let mut all = Vec::new();
         self.ask(&mut |question| all.push(Found::of(question, &search(question))));
@@ -93,12 +93,14 @@ impl Asked<'_> {
 /// The result of a search, as text.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Found {
+    /// The name of the violated claim or the message of the error. Empty if there is neither.
     wrong: String,
     goals: BTreeSet<String>,
     outcomes: BTreeSet<String>,
 }
 
 impl Found {
+    /// Also asserts that the counterexample, if there is one, can be replayed.
     fn of(question: &Question<'_>, report: &Finding) -> Found {
         let program: &Program = question.rules.program;
         let name = |claim: &ClaimId| program.claims[*claim].name.clone();
@@ -144,7 +146,8 @@ fn asked<'a>(text: &'a str, cast: &'a [u8]) -> Asked<'a> {
     }
 }
 
-/// Guests ring at a door, which opens for the first one.
+/// Returns a protocol with these claims, in which guests ring at a door that opens for the first
+/// one.
 fn door(claims: &str) -> String {
     format!(
         "role guest outside
@@ -680,7 +683,7 @@ outcome twin.heard
     assert_eq!(depth, same);
 }
 
-/// A deck with one protocol, read and searched, with its diagnostics.
+/// Reads and searches a deck with one protocol. Returns its content and the diagnostics.
 fn content(protocol: &str, scenes: &str) -> (Content, String) {
     let slides: String = (0..8)
         .map(|nth| format!("{nth}\tA\tB\t1\t1\t1\t1\n"))
@@ -803,7 +806,7 @@ goal some_got
     assert_eq!(content.verdicts[0].facts.goals, ["some_got"]);
 }
 
-/// A scene of Paxos that leaves out a line.
+/// Reads and searches a scene of Paxos that leaves out a labelled line.
 fn paxos_without(line: &str, more: &str) -> (Content, String) {
     content(
         &paxos(),

@@ -1,4 +1,4 @@
-//! Runs `synod watch` on a deck in a temporary folder.
+//! A test helper that runs `synod watch` on a deck in a temporary folder and collects its output.
 
 use crate::binary::synod_binary;
 use std::fs;
@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
-/// The maximum time until a build is noticed. Only a watch that hangs takes minutes.
+/// The timeout for waiting on a build. It is generous, so that only a hang exceeds it.
 pub const PATIENCE: Duration = Duration::from_secs(240);
 
 /// A running `synod watch`, with its output.
@@ -43,6 +43,7 @@ impl Watched {
             Box::new(child.stdout.take().expect("it is piped")),
             Box::new(child.stderr.take().expect("it is piped")),
         ];
+        // Each pipe needs its own reader, or the process would block once one of them is full.
         for pipe in pipes {
             let said = Arc::clone(&said);
             std::thread::spawn(move || {
@@ -80,7 +81,7 @@ impl Watched {
         Watched::start(folder, &[])
     }
 
-    /// The path of a file of the deck.
+    /// Returns the path of a file of the deck.
     pub fn path(&self, name: &str) -> PathBuf {
         self.folder.path().join("content").join(name)
     }
@@ -90,18 +91,18 @@ impl Watched {
         fs::write(self.path(name), text).expect("it can be written");
     }
 
-    /// The address of a page.
+    /// Returns the URL of a page.
     pub fn address(&self, page: &str) -> String {
         format!("http://127.0.0.1:{}/{page}", self.port)
     }
 
-    /// The number of lines of output that contain `text`.
+    /// Counts the lines of output that contain `text`.
     pub fn count(&self, text: &str) -> usize {
         let said = self.said.lock().expect("nobody panics here");
         said.iter().filter(|line| line.contains(text)).count()
     }
 
-    /// Waits until a condition holds.
+    /// Polls until a condition holds. Panics with `description` and the output after `TIMEOUT`.
     pub fn until(&self, what: &str, mut is_so: impl FnMut(&Watched) -> bool) {
         let began = Instant::now();
         while !is_so(self) {

@@ -1,4 +1,5 @@
-//! Opens the program like somebody who double-clicks it: in a terminal of its own, without a command.
+//! Tests the welcome page, which opens when the program is started by a double click: in a terminal
+//! of its own, without arguments.
 
 use crate::binary::synod_binary;
 use serde_json::Value;
@@ -11,7 +12,7 @@ use std::process::{Child, ChildStdout, Command, Stdio};
 use std::time::{Duration, Instant};
 use tempfile::TempDir;
 
-/// The body of the response to a request.
+/// Sends an HTTP request to the local server, and returns the body of the response.
 fn ask(port: &str, request: &str, headers: &str, body: &str) -> String {
     let mut stream = TcpStream::connect(format!("127.0.0.1:{port}")).expect("it listens");
     let length = body.len();
@@ -29,13 +30,14 @@ fn ask(port: &str, request: &str, headers: &str, body: &str) -> String {
         .to_string()
 }
 
-/// The program in a folder that has the lesson `mine`.
+/// A running copy of the program, in a folder that has the lesson `mine`.
 struct Started {
     folder: TempDir,
-    /// The current folder. It has a browser, which writes each address into `opened`.
+    /// The working directory. It has a fake `xdg-open`, which appends each URL to the file
+    /// `opened`.
     elsewhere: TempDir,
     terminal: Child,
-    /// If nobody kept its output open, the terminal would end.
+    /// Keeps the pipe open, because `script` would exit if it were closed.
     _output: Lines<BufReader<ChildStdout>>,
     port: String,
 }
@@ -44,7 +46,8 @@ impl Started {
     fn new() -> Started {
         let folder = TempDir::new().expect("a folder can be made");
         let program = folder.path().join("synod");
-        // A file that this process has written may still be open in a child of another test.
+        // Copied with `cp`: if this process wrote the file, a child forked by another test could
+        // still hold it open, and running it would fail with "text file busy".
         let mut copy = Command::new("cp");
         let copy = copy.arg(synod_binary()).arg(&program).status();
         assert!(copy.expect("it starts").success());
@@ -60,6 +63,7 @@ impl Started {
         fs::set_permissions(&browser, Permissions::from_mode(0o755)).expect("it is ours");
         let path = env::var("PATH").expect("there are programs");
 
+        // `script` gives the program a pseudo-terminal.
         let mut terminal = Command::new("script")
             .args(["--quiet", "--command"])
             .arg(&program)
@@ -85,7 +89,7 @@ impl Started {
         }
     }
 
-    /// Chooses something on the page. Returns why that has failed, or nothing.
+    /// Posts a choice as the page does. Returns the error message, which is empty on success.
     fn choose(&self, choice: &str) -> String {
         let page = ask(&self.port, "GET /", "", "");
         let (_, rest) = page.split_once("data-token=\"").expect("it has a token");
@@ -94,7 +98,7 @@ impl Started {
         ask(&self.port, "POST /choose", &header, choice)
     }
 
-    /// Waits until the browser has opened this many pages, and returns their addresses.
+    /// Waits until the browser has opened this many pages, and returns their URLs.
     fn opened(&self, count: usize) -> Vec<String> {
         let start = Instant::now();
         loop {
@@ -109,7 +113,7 @@ impl Started {
 }
 
 impl Drop for Started {
-    /// Ctrl+C ends it. If only its terminal ended, it would go on where hang-ups are ignored.
+    /// Sends Ctrl+C. Closing the terminal is not enough where SIGHUP is ignored.
     fn drop(&mut self) {
         let mut keys = self.terminal.stdin.take().expect("it is piped");
         keys.write_all(b"\x03").expect("it reads");

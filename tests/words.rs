@@ -9,7 +9,7 @@ use synod::words::{self, Words};
 const SCENES: &str = "[scene.one]\nslides = [1]\nprotocol = \"single\"\n\
     cast = { client = 1, server = 1 }\nfaults = [\"kill\"]\ndemo = [\"client 1\"]\n";
 
-/// A deck in a language, with its own file of texts if given.
+/// Returns a deck in a language, optionally with its own file of built-in texts.
 fn deck(language: &str, own: Option<&str>) -> Inputs {
     let slides = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t1\n");
     let mut deck = inputs(slides.as_bytes(), SCENES);
@@ -86,7 +86,8 @@ fn a_language_without_words_speaks_english_and_is_told() {
     assert!(messages.contains("words/it.toml"), "{messages}");
 }
 
-/// The page is turned around. English words in it are marked, so that they read correctly.
+/// A right-to-left page is mirrored. English fallback texts in it are wrapped in Unicode isolates,
+/// so that they read correctly.
 #[test]
 fn a_deck_is_written_in_the_direction_of_its_language() {
     let own = english();
@@ -142,7 +143,7 @@ fn words_in_a_script_cannot_end_it() {
     );
 }
 
-/// The English texts without this line.
+/// Returns the file of English texts without this line.
 fn without(line: &str) -> String {
     let text = english();
     assert!(text.contains(line), "{line}");
@@ -199,7 +200,7 @@ fn every_mistake_in_words_has_a_place_and_a_remedy() {
     }
 }
 
-/// A translation may be older than the pages: they may have lost a text, or fill it in differently.
+/// A translation may be out of date: a text may have been removed, or its placeholders changed.
 #[test]
 fn a_text_that_pages_cannot_use_is_a_warning() {
     let (minute, minutes) = ("\"{n} minute\"", "\"{n} minutes\"");

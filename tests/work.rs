@@ -1,8 +1,8 @@
-//! Counts what builds do. Unlike times, these numbers are the same on every machine, so no build
-//! becomes slow unnoticed.
+//! Guards against performance regressions by counting allocations, bytes and states. Unlike times,
+//! these numbers are the same on every machine.
 //!
-//! Only the thread of the test is counted, so that other tests do not matter. `instructions.rs`
-//! counts the rest, too.
+//! Only the test's own thread is counted, so other tests do not interfere. `instructions.rs` covers
+//! the other threads too.
 
 use crate::deck::{HEADER, built, inputs};
 use std::fs;
@@ -11,11 +11,11 @@ use std::path::{Path, PathBuf};
 use synod::diagnostic::Diagnostics;
 use synod::site::{self, Inputs, Site};
 
-/// How many slides the two decks of texts have.
+/// The numbers of slides in the two text-only decks.
 const SLIDES_FEW: u64 = 100;
 const SLIDES_MANY: u64 = 300;
 
-/// What is counted, and how often it happens.
+/// The name and the value of each measurement.
 type Counts = Vec<(&'static str, u64)>;
 
 #[test]
@@ -29,10 +29,10 @@ fn counts_without_a_baseline_fail() {
     assert!(std::panic::catch_unwind(check).is_err());
 }
 
-/// Compares counts with those in a file of `tests/golden`.
+/// Asserts that no count exceeds its baseline in `tests/golden` by more than a tenth.
 ///
-/// Each may grow by a tenth. If yours has to grow further, run the test with `UPDATE_EXPECT=1`, and
-/// say in the commit why it is worth that.
+/// If one has to grow further, run the test with `UPDATE_EXPECT=1`, and say in the commit why it is
+/// worth that.
 pub fn no_more_than_before(file: &str, now: &[(&str, u64)]) {
     if std::env::var_os("UPDATE_EXPECT").is_some() {
         let lines = now
@@ -68,8 +68,8 @@ fn no_more_than(file: &str, now: &[(&str, u64)]) {
     }
 }
 
-/// What each further slide of a deck of texts takes. The difference between two decks leaves out
-/// what is done once per build, and a deck before them what is done once per process.
+/// Measures the cost of each additional text slide. Subtracting two decks cancels what is done once
+/// per build, and a warm-up deck absorbs what is done once per process.
 fn texts() -> Counts {
     let [_, few, many] = [1, SLIDES_FEW, SLIDES_MANY].map(text_deck);
     let per_slide =
@@ -94,7 +94,7 @@ fn texts() -> Counts {
     ]
 }
 
-/// What one build does.
+/// The cost of one build.
 struct Work {
     allocations: u64,
     bytes_allocated: u64,
@@ -102,7 +102,7 @@ struct Work {
     bytes_written: u64,
 }
 
-/// Builds a deck with this many slides of text.
+/// Measures the build of a deck with this many text slides.
 fn text_deck(n_slides: u64) -> Work {
     let row = |nth| {
         format!("{nth}\tSlide {nth}\tAn *acceptor* answers with its last vote.\t1\t1\t1\t0\n")
@@ -120,7 +120,7 @@ fn text_deck(n_slides: u64) -> Work {
     }
 }
 
-/// What it takes to read and to search a lesson.
+/// Measures the cost of reading and searching a lesson.
 fn lesson() -> Counts {
     let mut deck = inputs(b"", "");
     let folder = root().join("lessons/byzantine");
@@ -149,7 +149,7 @@ fn lesson() -> Counts {
     ]
 }
 
-/// Reads a deck, and returns what its searches have found.
+/// Reads and searches a deck, and returns the serialised search cache.
 fn read(deck: &Inputs) -> String {
     let on_progress = &mut |_: site::Progress<'_>| ControlFlow::Continue(());
     let content = site::read_content(deck, on_progress, &mut Diagnostics::new());

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::PathBuf;
 use yaml_rust2::{Yaml, YamlLoader};
 
-/// The name by which other workflows call the one for tests.
+/// The path by which other workflows call the test workflow.
 const TESTS: &str = "./.github/workflows/tests.yml";
 
 /// The first version of each action that runs on Node 24. Runners have no older Node any more.
@@ -48,7 +48,7 @@ fn runners_have_what_every_action_needs_and_every_called_workflow_exists() {
     }
 }
 
-/// A runner with a number in its name is switched off after a few years.
+/// GitHub retires runners with a version in their name after a few years.
 #[test]
 fn jobs_run_on_the_latest_runners() {
     for (name, workflow) in all_workflows() {
@@ -209,7 +209,7 @@ fn scripts_that_workflows_run_exist() {
     }
 }
 
-/// The workflows of this repository, and the one in the documentation.
+/// Returns the workflows of this repository and the example in the documentation.
 fn all_workflows() -> BTreeMap<String, Yaml> {
     let name = "docs/publishing.md";
     let page = fs::read_to_string(root().join(name)).expect("it is text");
@@ -251,7 +251,7 @@ fn jobs(workflow: &Yaml) -> BTreeMap<&str, &Yaml> {
         .collect()
 }
 
-/// The jobs that a job waits for, written as a single name or a list.
+/// Returns the jobs that a job waits for. `needs` may be a single name or a list.
 fn needs(job: &Yaml) -> impl Iterator<Item = &str> {
     let all = job["needs"].as_vec().into_iter().flatten();
     all.chain([&job["needs"]]).filter_map(Yaml::as_str)

@@ -1,9 +1,9 @@
-//! Decks with typical mistakes: cells, keys, rules, tags and cached results that are swapped, left
-//! out, duplicated or made huge. For any input, a build must end soon, with a site or with
-//! mistakes.
+//! Fuzzes the build with mutated decks: cells, keys, rules, tags and cached results are swapped,
+//! left out, duplicated or made huge. Every build must end soon, with either a site or errors.
 //!
-//! `SYNOD_WRONG=10000 cargo test --release wrong` tries that many decks. A normal test run tries a
-//! few, always the same ones. A deck that fails is written to a folder that the test prints.
+//! `SYNOD_WRONG=10000 cargo test --release fuzz_decks` tries that many decks. A normal test run
+//! tries a few, always the same ones. A deck that fails is written to a folder that the test
+//! prints.
 
 use crate::deck::{HEADER, inputs};
 use crate::nonsense;
@@ -19,9 +19,9 @@ use synod::simulation::chance::Stream;
 use synod::site::{self, Extras, Inputs};
 use synod::verify::Searches;
 
-/// The maximum time for a build. Only one that hangs takes minutes.
+/// The timeout for a build. It is generous, so that only a hang exceeds it.
 const PATIENCE: Duration = Duration::from_secs(240);
-/// The stack size of a main thread, in bytes.
+/// The usual stack size of a main thread. Spawned threads get less by default.
 const STACK: usize = 8 << 20;
 
 const SETTINGS: &str = "title = \"A deck\"\nlanguage = \"en\"\nauthor = \"A. Nonymous\"\n\
@@ -44,7 +44,7 @@ const SCENES: &str = "[scene.still]\nslides = [1]\ncast = { client = 1, server =
     cast = { client = 1, proposer = 1, acceptor = 2, learner = 1 }\ndrive = \"step\"\n\
     seeds = [7]\nstart = [\"client 1\"]\ndemo = [\"proposer 1\", \"kill proposer 1 @ 2s\"]\n\
     faults = [\"kill\"]\nwithout = [\"adopt\"]\n";
-/// Values that are put in place of others.
+/// Values that replace cells and TOML values.
 const VALUES: [&str; 40] = [
     "",
     " ",
@@ -144,6 +144,7 @@ fn no_deck_panics_hangs_or_eats_the_machine() {
         failed.len(),
         failed.join("\n")
     );
+    // Both results must be common, or the mutations are too mild or too destructive to test much.
     assert!(
         built > cases / 20 && refused > cases / 5,
         "{built} are built, {refused} are not"
@@ -157,7 +158,7 @@ fn no_deck_panics_hangs_or_eats_the_machine() {
     }
 }
 
-/// The number of decks to try, if it was given.
+/// Returns the number of decks that `SYNOD_WRONG` asks for.
 fn cases() -> Option<u32> {
     std::env::var("SYNOD_WRONG")
         .ok()
@@ -168,7 +169,7 @@ fn cases_are_asked_for() -> bool {
     cases().is_some()
 }
 
-/// The peak memory of this process in kB, if the system reports it.
+/// Returns the peak memory of this process, if the system reports it.
 fn memory() -> Option<u64> {
     let status = fs::read_to_string("/proc/self/status").ok()?;
     let line = status
@@ -177,7 +178,8 @@ fn memory() -> Option<u64> {
     line.trim().trim_end_matches(" kB").parse().ok()
 }
 
-/// Whether the deck was built. `Err` if the build neither succeeded nor reported a mistake.
+/// Builds a deck on its own thread, and returns whether that produced a site. Returns `Err` if the
+/// build panics, hangs, floods the terminal or contradicts its diagnostics.
 fn outcome(deck: &Inputs) -> Result<bool, String> {
     let (tell, told) = mpsc::channel();
     let deck = deck.clone();
@@ -206,7 +208,7 @@ fn outcome(deck: &Inputs) -> Result<bool, String> {
     }
 }
 
-/// Writes a deck to a folder for inspection.
+/// Writes a deck to a folder for inspection, and returns the folder's path.
 fn keep(case: u32, deck: &Inputs) -> String {
     let folder = std::env::temp_dir().join(format!("synod-wrong-{case}"));
     for (sub, files) in [
@@ -225,7 +227,7 @@ fn keep(case: u32, deck: &Inputs) -> String {
     folder.display().to_string()
 }
 
-/// A deck with a mistake, and the kind of mistake.
+/// Mutates one kind of input of the base deck. Returns that kind and the deck.
 fn wrong(chance: &mut Stream) -> (&'static str, Inputs) {
     let mut deck = deck();
     deck.extras = Extras {
@@ -251,6 +253,7 @@ fn wrong(chance: &mut Stream) -> (&'static str, Inputs) {
                 &["protocols/single.protocol", "protocols/paxos.protocol"],
                 chance,
             );
+            // In `BASE_PROTOCOLS`, `single` has index 0 and `paxos` index 3.
             let base = usize::from(name.contains("paxos")) * 3;
             let text = if chance.below(8) == 0 {
                 lines(nonsense::TEXTS[base], chance)
@@ -312,6 +315,7 @@ fn without_searches(text: &str) -> String {
     lines.collect::<Vec<_>>().join("\n") + "\n"
 }
 
+/// Applies `mutate` to a file, and one time in ten also inserts a few random bytes.
 fn change(
     deck: &mut Inputs,
     name: &str,
@@ -329,7 +333,7 @@ fn change(
     }
 }
 
-/// A table with some cells, rows or columns swapped.
+/// Swaps, removes, duplicates or replaces some cells, rows or columns.
 fn table(text: &str, chance: &mut Stream) -> String {
     let mut rows: Vec<Vec<String>> = text
         .lines()
@@ -375,7 +379,7 @@ fn table(text: &str, chance: &mut Stream) -> String {
     })
 }
 
-/// Lines of keys and values, some of them with a different value.
+/// Replaces some keys or values.
 fn keys(text: &str, chance: &mut Stream) -> String {
     let mut all: Vec<String> = text.lines().map(str::to_string).collect();
     for _ in 0..=chance.below(3) {
@@ -408,7 +412,7 @@ fn keys(text: &str, chance: &mut Stream) -> String {
     all.join("\n") + "\n"
 }
 
-/// The line with one of its numbers replaced.
+/// Replaces one digit in the line with another number.
 fn number(line: &str, chance: &mut Stream) -> String {
     let digits: Vec<usize> = line
         .match_indices(|c: char| c.is_ascii_digit())
@@ -425,7 +429,7 @@ fn number(line: &str, chance: &mut Stream) -> String {
     format!("{}{number}{}", &line[..at], &line[at + 1..])
 }
 
-/// A text with some lines and parts of lines swapped.
+/// Swaps, removes, duplicates or corrupts some lines.
 fn lines(text: &str, chance: &mut Stream) -> String {
     let mut all: Vec<String> = text.lines().map(str::to_string).collect();
     for _ in 0..=chance.below(4) {
@@ -459,13 +463,12 @@ fn lines(text: &str, chance: &mut Stream) -> String {
     all.join("\n") + "\n"
 }
 
-/// A text repeated many times.
+/// Returns a random filler, repeated to a random length of at most `bytes_max`.
 fn full(chance: &mut Stream, bytes_max: u32) -> String {
     let piece = pick(&PIECES, chance);
     piece.repeat(1 + below(chance, bytes_max as usize / piece.len()))
 }
 
-/// One of these.
 fn pick<T: Copy>(all: &[T], chance: &mut Stream) -> T {
     all[below(chance, all.len())]
 }
