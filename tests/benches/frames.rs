@@ -19,9 +19,9 @@ use std::fs;
 use std::path::PathBuf;
 use tempfile::TempDir;
 
-/// Clicks, measures 300 frames, and clicks once more. Returns the time until the first click is
-/// visible, the median, a high percentile and the maximum of the frame times, the time of the later
-/// click, and the number of messages in flight.
+/// Clicks, measures 300 frames, and clicks once more. Returns the latency of the first click; the
+/// median, 99th percentile and maximum of the frame times; the latency of the last click; and the
+/// peak number of messages in flight.
 const MEASURE: &str = r#"
 const [actors, done] = arguments;
 const stage = document.querySelector('.stage');
@@ -64,7 +64,7 @@ const CROWD: &str = "[scene.crowd]\nslides = [1]\nprotocol = \"paxos\"\ndrive = 
     cast = { client = 2, proposer = 4, acceptor = 9, learner = 1 }\nfaults = [\"kill\"]\n\
     demo = [\"kill learner 1\"]\n";
 
-/// A deck whose slide 1 plays this scene.
+/// Builds a deck whose slide 1 plays `CROWD_SCENE`, and returns its output folder.
 fn crowd() -> PathBuf {
     let slides = format!("{}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t0\t1\n", deck::HEADER);
     let protocols = deck::root().join("target/browser-tests/crowd/content/protocols");

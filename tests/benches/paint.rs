@@ -59,7 +59,6 @@ async fn load(browser: &Browser, address: &str, rate: u32) -> (f64, f64) {
     )
 }
 
-/// A page without its scripts.
 fn without_scripts(page: &str) -> String {
     let mut parts = page.split("<script");
     let first = parts.next().unwrap_or_default().to_string();
@@ -98,6 +97,7 @@ fn main() {
             "", "slowed", "paint, ms", "ratio", "scripts, ms"
         );
         for rate in [1, 4] {
+            // The bare page comes first, and sets both baselines.
             let mut beside = None;
             let mut nothing = None;
             for (name, address) in &pages {

@@ -25,11 +25,11 @@ use watched::Watched;
 const SAVES: usize = 40;
 /// The time between two saves, unless a change takes longer to appear.
 const PAUSE: Duration = Duration::from_millis(400);
-/// What each save replaces.
+/// The caption that each save replaces.
 const CAPTION: &str = "Save 0.";
-/// When the page began to load, in milliseconds since 1970 …
+/// When the page began to load, in milliseconds since 1970.
 const BEGAN: &str = "performance.timeOrigin";
-/// … and how long that took.
+/// How long the page took to load, in milliseconds.
 const LOAD: &str = "performance.getEntriesByType('navigation')[0].domContentLoadedEventEnd";
 
 /// The files of a deck, by name.
@@ -47,7 +47,7 @@ fn main() {
     });
 }
 
-/// A deck of texts whose last caption is the one that changes.
+/// Returns a text-only deck, whose last caption is the one that changes.
 fn texts(n_slides: usize) -> Files {
     let mut table = HEADER.to_string();
     for nth in 0..n_slides {
@@ -65,7 +65,7 @@ fn texts(n_slides: usize) -> Files {
     ]
 }
 
-/// The deck about Paxos, in which the caption of slide 22 changes.
+/// Returns the deck about Paxos, in which the caption of slide 22 changes.
 fn ours() -> Files {
     let protocols = fs::read_dir(root().join("content/protocols")).expect("it is there");
     let protocols = protocols.map(|file| file.expect("it can be read").file_name());
@@ -85,7 +85,7 @@ fn ours() -> Files {
     files
 }
 
-/// Changes a caption in the first of these files again and again, and prints a line of the table.
+/// Changes a caption in the first of these files repeatedly, and prints a row of the table.
 async fn time(browser: &Browser, name: &str, files: &Files, page: &str) {
     let files: Vec<(&str, &str)> = files
         .iter()
@@ -102,7 +102,7 @@ async fn time(browser: &Browser, name: &str, files: &Files, page: &str) {
         let saved = SystemTime::now().duration_since(UNIX_EPOCH);
         watched.save(file, &table);
 
-        // To ask the page again and again would take the processor that it needs.
+        // Polling the page would take processor time away from the reload that is being measured.
         tokio::time::sleep(PAUSE).await;
         let is_there = format!(
             "document.querySelector('.caption')?.textContent.includes('{caption}') && \

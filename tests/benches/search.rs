@@ -49,7 +49,7 @@ const LINE: Cast = Cast {
     ..MODEL
 };
 
-/// The measurements of a checker.
+/// The result of one timed search.
 #[derive(Clone, Copy)]
 struct Measured {
     states: u64,
@@ -137,12 +137,12 @@ fn reduced(program: &Program, cores: usize) {
     );
 }
 
-/// One core, and all cores if there are more.
+/// Returns 1, and the number of cores if there are several.
 fn both(cores: usize) -> impl Iterator<Item = usize> {
     [1, cores].into_iter().take(if cores > 1 { 2 } else { 1 })
 }
 
-/// The speed of another checker, in transitions per second, as a fraction of ours.
+/// Formats another checker's transitions per second as a fraction of ours.
 fn part(theirs: Measured, ours: Measured) -> String {
     format!(
         "1/{:.1}",
@@ -195,7 +195,7 @@ fn sizes(cast: Cast) -> Vec<u8> {
         .to_vec()
 }
 
-/// The report of our search, and its time in seconds.
+/// Runs our search, and returns its report and its time in seconds.
 fn measure(program: &Program, cast: Cast, threads: usize, reduced: bool) -> (Finding, f64) {
     let cluster = Cluster::new(&sizes(cast), vec![cast.tries]);
     let rules = Rules {
@@ -238,10 +238,11 @@ fn ours((report, seconds): &(Finding, f64)) -> Measured {
     }
 }
 
-/// The faster of stateright's two searches. Only the breadth-first one finds shortest runs as ours
-/// does, but both visit every state.
+/// Times both of stateright's searches, and returns the faster one. Only the breadth-first one
+/// finds shortest runs as ours does, but both visit every state.
 fn stateright(cast: Cast, threads: usize) -> Measured {
     let checker = || {
+        // No property has this name, so the checker never stops early.
         let never = HasDiscoveries::AllOf(["none"].into());
         cast.model().checker().finish_when(never).threads(threads)
     };
@@ -326,7 +327,7 @@ impl Tlc {
     }
 }
 
-/// The path of TLC, or a message about what is missing.
+/// Returns the path of TLC's jar, or a message that says whether it or Java is missing.
 fn tlc_jar() -> Result<PathBuf, String> {
     let jar = Path::new(env!("SYNOD_ROOT")).join("target/tools/tla2tools.jar");
     if !jar.is_file() {

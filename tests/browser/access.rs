@@ -16,6 +16,7 @@ const RULES: &str = "{ iframes: false, runOnly: ['wcag2a', 'wcag2aa', 'wcag21a',
 const UNNAMED: &str = "[...document.querySelectorAll('.stage [data-actor][role=button]')]\
     .filter((one) => !one.ariaLabel.split(' ').includes(one.querySelector('.initial').textContent))\
     .map((one) => one.ariaLabel)";
+/// Exempts actors from axe-core's rule about visible text; the script above checks them instead.
 const BUT_ACTORS: &str = "(axe.configure({ rules: [{ id: 'label-content-name-mismatch', \
     selector: ':not([data-actor])' }] }), true)";
 
@@ -32,7 +33,7 @@ const KINDS: [&str; 7] = [
     "23.html",
 ];
 
-/// There are no findings on any page, in light and in dark mode, and with the help open.
+/// axe-core finds no violations on any page, in light and in dark mode, and with the help open.
 pub async fn axe(browser: &mut Browser) {
     let pages = rows()
         .into_iter()
@@ -107,7 +108,7 @@ pub async fn axe(browser: &mut Browser) {
     }
     browser.open(&address(browser.deck(), "5.html")).await;
     start(browser).await;
-    // Deliberate mistakes, to prove that axe-core would find some.
+    // Deliberate violations, to prove that axe-core would find some.
     browser.ask("(document.querySelector('h1').style.color = '#ccc', document.documentElement.lang = '', true)").await;
     let rules = findings(browser).await.to_string();
     assert!(
@@ -116,7 +117,7 @@ pub async fn axe(browser: &mut Browser) {
     );
 }
 
-/// Loads axe-core into a page and returns its findings.
+/// Loads axe-core into the open page and returns the violations.
 pub async fn findings_with(browser: &Browser) -> Value {
     start(browser).await;
     findings(browser).await
@@ -136,8 +137,8 @@ pub async fn start(browser: &Browser) {
     browser.ask(BUT_ACTORS).await;
 }
 
-/// The findings of axe-core in a theme: by all rules for the light theme, and only about contrast
-/// for others, because a theme only changes colours.
+/// Switches to a theme and returns the violations. The light theme is checked by all rules, and
+/// others only for contrast, because a theme only changes colours.
 pub async fn findings_in(browser: &Browser, theme: &str) -> Value {
     browser
         .ask(&format!(
@@ -152,9 +153,11 @@ async fn findings(browser: &Browser) -> Value {
     findings_by(browser, RULES).await
 }
 
-/// The accessible name of a control must contain its visible text. For an actor, that is its
-/// initial and its speech bubble. Its card also shows values, which the name describes in words,
-/// such as "none" for a dash.
+/// Returns the violations of `rules`.
+///
+/// The accessible name of a control must contain its visible text. For an actor, only its initial
+/// and its speech bubble count: the name describes the values on its card in words, such as "none"
+/// for a dash.
 async fn findings_by(browser: &Browser, rules: &str) -> Value {
     let script = format!(
         "const done = arguments[arguments.length - 1];

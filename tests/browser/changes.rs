@@ -1,5 +1,5 @@
-//! After a reader has changed a line or a number, a slide shows no sentence that was written for
-//! another run.
+//! Tests that after a reader has changed a line or a number, a slide shows no sentence that was
+//! written for another run.
 
 use crate::deck::{HEADER, address, built_with, lesson, lessons};
 use crate::engine::Browser;
@@ -60,7 +60,7 @@ story = [
 ]
 "#;
 
-/// The author's sentences give way, whether a line is removed or added.
+/// The author's sentences are replaced when the run differs, even if their conditions still hold.
 pub async fn with_weak_conditions(browser: &mut Browser) {
     let slides = format!("{HEADER}0\tA bank\tPay.\t1\t0\t1\t1\n");
     let folder = built_with("weak", &slides, SCENE, &[("bank", BANK)], &[]);
@@ -87,7 +87,7 @@ async fn try_changes(browser: &Browser, folder: &Path, page: &str) -> Value {
     result.unwrap_or_else(|error| panic!("{page}: {error}"))
 }
 
-/// A rule that says the same without one of its lines is doubted in the list of steps, too.
+/// If a changed rule still says its old sentence, the list of steps also shows the warning.
 pub async fn in_the_steps(browser: &mut Browser) {
     let bank = BANK.replace(
         "@twice off\n",

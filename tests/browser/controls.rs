@@ -1,5 +1,5 @@
-//! What readers can do to a run besides letting actors act: lose a message, crash an actor, ask why
-//! something happened, click in the diagram, and move through time.
+//! Tests the controls of a run: dropping a message, crashing an actor, asking why something
+//! happened, clicking in the diagram, and moving through time.
 
 use crate::engine::Browser;
 use crate::player::{
@@ -9,7 +9,7 @@ use serde_json::json;
 
 pub const TIME: &str = "Number(document.querySelector('.stage').dataset.time)";
 
-/// The script for the value that learner 1 shows.
+/// Returns the JavaScript expression for the element with the value of learner 1.
 fn learnt() -> String {
     format!("{}.querySelector('[data-value]')", figure("learner 1"))
 }

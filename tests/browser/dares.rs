@@ -1,4 +1,4 @@
-//! Dares: readers decide which message arrives next, and break a protocol until nobody can.
+//! Tests dares: games in which readers choose which message arrives next, to violate a claim.
 
 use crate::access;
 use crate::deck::{address, lesson, page};
@@ -10,7 +10,7 @@ use serde_json::json;
 const MOVES: &str = "document.querySelector('.dare p').textContent.trim()";
 const STATUS: &str = "document.querySelector('[role=status]').textContent";
 
-/// Delivers a message of this customer, like a click.
+/// Returns a script that clicks on a message of this customer, which delivers it.
 fn deliver(customer: &str, nth: usize) -> String {
     format!(
         "(document.querySelectorAll('[data-message][data-from=\"{customer}\"]')[{nth}]\
@@ -18,7 +18,7 @@ fn deliver(customer: &str, nth: usize) -> String {
     )
 }
 
-/// The first slide is won in two moves, which can be taken back and sent to others.
+/// The first slide is won in two moves, which can be undone and shared as a link.
 pub async fn sold_twice(browser: &mut Browser) {
     let folder = lesson("one-seat", browser.needs_listener());
     browser.open(&address(&folder, "index.html")).await;
@@ -68,7 +68,7 @@ pub async fn shown(browser: &mut Browser) {
             browser.ask(MOVES).await,
             json!(format!("0 moves possible in {moves}"))
         );
-        // One's own way is left where it no longer leads there.
+        // The solution must replace the reader's own moves if they do not lead to it.
         browser.ask(&deliver("customer 2", 2)).await;
         browser.click("[data-do=show]").await;
         browser

@@ -1,4 +1,4 @@
-//! Writes decks to disk for the browser tests.
+//! Builds the decks of the browser tests in `target/browser-tests/`.
 
 use crate::binary::synod_binary;
 use serde_json::json;
@@ -21,7 +21,7 @@ pub struct Row {
     pub reset: bool,
 }
 
-/// The rows of `content/slides.tsv`.
+/// Parses the rows of `content/slides.tsv`.
 pub fn rows() -> Vec<Row> {
     let table = fs::read_to_string(root().join("content/slides.tsv")).expect("it is there");
     let row = |line: &str| {
@@ -48,8 +48,7 @@ const LISTENER: &str = "{ const write = (text) => \
     addEventListener('securitypolicyviolation', (event) => write('forbidden: ' + event.blockedURI)); \
     console.error = (...words) => write(words.join(' ')); }";
 
-/// The folder of the shipped deck, built once for all tests, with the listener for engines that
-/// need it.
+/// Returns the output folder of the shipped deck, which is built once for all tests.
 pub fn shipped(is_listening: bool) -> &'static Path {
     static FOLDERS: [OnceLock<PathBuf>; 2] = [OnceLock::new(), OnceLock::new()];
     FOLDERS[usize::from(is_listening)].get_or_init(|| {
@@ -58,8 +57,8 @@ pub fn shipped(is_listening: bool) -> &'static Path {
     })
 }
 
-/// The folder of the same deck, except that slides 22 and 23 play Paxos with many actors and have
-/// no story.
+/// Like `shipped_output_dir`, except that slides 22 and 23 play Paxos with many actors and have no
+/// story.
 pub fn large(is_listening: bool) -> &'static Path {
     static FOLDERS: [OnceLock<PathBuf>; 2] = [OnceLock::new(), OnceLock::new()];
     FOLDERS[usize::from(is_listening)].get_or_init(|| {
@@ -74,7 +73,7 @@ pub fn large(is_listening: bool) -> &'static Path {
     })
 }
 
-/// The names and source folders of the lessons.
+/// Returns the names and source folders of the lessons.
 pub fn lessons() -> Vec<(String, PathBuf)> {
     let folder = fs::read_dir(root().join("lessons")).expect("the lessons are there");
     let entries = folder.map(|entry| entry.expect("it can be listed"));
@@ -90,7 +89,7 @@ pub fn lessons() -> Vec<(String, PathBuf)> {
     lessons
 }
 
-/// The folder of a lesson, built once for all tests, with the listener for engines that need it.
+/// Returns the output folder of a lesson, which is built once for all tests.
 pub fn lesson(name: &str, is_listening: bool) -> PathBuf {
     static FOLDERS: Mutex<BTreeMap<String, PathBuf>> = Mutex::new(BTreeMap::new());
     let folder = if is_listening { "listening" } else { "lessons" };
@@ -100,7 +99,7 @@ pub fn lesson(name: &str, is_listening: bool) -> PathBuf {
     folders.entry(built.clone()).or_insert_with(build).clone()
 }
 
-/// The folder of all lessons with their front page.
+/// Builds all lessons with their front page, and returns the output folder.
 pub fn site() -> PathBuf {
     let out = root().join("target/browser-tests/site");
     let built = Command::new(synod_binary())
@@ -121,6 +120,7 @@ pub fn site() -> PathBuf {
 fn heard_deck(content: &Path, name: &str, is_listening: bool) -> PathBuf {
     let folder = root().join("target/browser-tests").join(name);
     let dist = folder.join("dist");
+    // The pages of an earlier run have the listener, so Synod would see them as edited.
     if is_listening && dist.exists() {
         fs::remove_dir_all(&dist).expect("target can be written");
     }
@@ -140,8 +140,8 @@ fn heard_deck(content: &Path, name: &str, is_listening: bool) -> PathBuf {
     dist
 }
 
-/// Adds the listener to a page, and allows it in the policy. Does the same for pages that the page
-/// contains as JSON.
+/// Adds the error listener to a page, and allows it in the content security policy. Does the same
+/// for pages that are embedded as JSON.
 pub fn listening(page: &str) -> String {
     let allowed = format!("script-src {} ", policy::source(LISTENER));
     let heard = format!("\n<script>{LISTENER}</script><style>");
@@ -152,7 +152,7 @@ pub fn listening(page: &str) -> String {
         .replace("\\n\\u003cstyle>", held.trim_matches('"'))
 }
 
-/// The shipped deck as an archive, made in `folder`.
+/// Runs `synod zip` on the shipped deck, and opens the archive that it writes into `folder`.
 pub fn pack(folder: &Path) -> fs::File {
     let file = folder.join("deck.zip");
     let packed = Command::new(synod_binary())
@@ -164,7 +164,7 @@ pub fn pack(folder: &Path) -> fs::File {
     fs::File::open(file).expect("it is there")
 }
 
-/// The shipped deck as one document, alone in a folder.
+/// Copies `deck.html` into a folder of its own, where it cannot depend on other files.
 pub fn single(dist: &Path) -> PathBuf {
     let folder = dist.with_file_name("single");
     fs::create_dir_all(&folder).expect("target can be written");
@@ -176,12 +176,13 @@ pub fn single(dist: &Path) -> PathBuf {
 pub const HEADER: &str = "state:int\ttitle:string\tsubtitle:string\topacity:float\t\
     prevenabled:int\tnextenabled:int\tresetenabled:int\n";
 
-/// Builds a deck with these slides and scenes under a name of its own.
+/// Builds a deck with these slides and scenes, and returns its output folder. Tests run in
+/// parallel, so `name` must be unique.
 pub fn built(name: &str, slides: &str, scenes: &str) -> PathBuf {
     built_with(name, slides, scenes, &[], &[])
 }
 
-/// Does the same with additional protocols, by name, and arguments.
+/// Like `build_test_deck`, with protocols (name and source) and command-line arguments.
 pub fn built_with(
     name: &str,
     slides: &str,
@@ -193,7 +194,7 @@ pub fn built_with(
     built_as(name, settings, slides, scenes, protocols, arguments)
 }
 
-/// Does the same with these settings.
+/// Like `build_with_protocols`, with the text of `deck.toml`.
 pub fn built_as(
     name: &str,
     settings: &str,
@@ -225,7 +226,7 @@ pub fn built_as(
     folder.join("dist")
 }
 
-/// Copies the folder `content` of the shipped deck for a deck of this name.
+/// Copies the sources of the shipped deck for a test deck, and returns the copy's path.
 fn copied(name: &str) -> PathBuf {
     let content = root()
         .join("target/browser-tests")
@@ -246,7 +247,7 @@ fn copied(name: &str) -> PathBuf {
     content
 }
 
-/// The shipped deck with a theme in which text has this size.
+/// Builds the shipped deck with this `--text-size` in its theme.
 pub fn sized(size: &str) -> PathBuf {
     let folder = root()
         .join("target/browser-tests")
@@ -266,7 +267,7 @@ pub fn sized(size: &str) -> PathBuf {
     folder.join("dist")
 }
 
-/// The shipped deck with a different `language` in its settings.
+/// Builds the shipped deck with another `language` in its settings.
 pub fn spoken(language: &str) -> PathBuf {
     let content = copied(&format!("in-{language}"));
     let settings = fs::read_to_string(root().join("content/deck.toml")).expect("it is there");
@@ -277,12 +278,11 @@ pub fn spoken(language: &str) -> PathBuf {
     folder
 }
 
-/// The address of a page.
 pub fn address(folder: &Path, page: &str) -> String {
     format!("file://{}", folder.join(page).display())
 }
 
-/// The address of a slide. The first one is the index, whatever its number.
+/// Returns the URL of a slide. The first slide is `index.html`, whatever its number.
 pub fn slide(folder: &Path, state: u32) -> String {
     let own = page(state);
     address(
@@ -295,7 +295,7 @@ pub fn slide(folder: &Path, state: u32) -> String {
     )
 }
 
-/// The page of a state in the shipped deck.
+/// Returns the file name of a slide in a deck that begins with state 0.
 pub fn page(state: u32) -> String {
     if state == 0 {
         "index.html".to_string()

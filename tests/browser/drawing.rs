@@ -1,4 +1,4 @@
-//! For any cast and screen, no texts in a picture overlap, and none leaves the page.
+//! Tests that for any cast and screen, no texts in a picture overlap, and none leaves the page.
 
 use crate::deck::{HEADER, address, built, built_with, page, rows};
 use crate::engine::Browser;
@@ -111,7 +111,7 @@ guess = [
 ]
 ";
 
-/// Actors of which something is cut off at the edges of a phone, or covered by the text.
+/// Lists actors that are cut off at the edges of a phone, or covered by the text.
 const HIDDEN: &str = "[...document.querySelectorAll('[data-actor]')].filter((one) => {
     const { left, right, top, bottom } = one.querySelector('.panel').getBoundingClientRect();
     const text = document.querySelector('.under').getBoundingClientRect();
@@ -134,8 +134,8 @@ async fn six_on_a_phone(browser: &Browser) {
     assert_eq!(browser.ask(HIDDEN).await, json!([]));
 }
 
-/// Does the same on phones in both orientations, on a tablet, on a projector, and at 200 % and 400
-/// % zoom, and also checks the shipped deck there; the quick suite checks half of it.
+/// Checks every cast and the shipped deck on phones in both orientations, on a tablet, on
+/// projectors and in zoomed windows. The quick suite checks half of the deck.
 pub async fn small_screens(browser: &mut Browser) {
     let (folder, last) = casts("screens");
     let screens = sized(&SCREENS[..2], &SCREENS);
@@ -183,6 +183,7 @@ const TARGETS: &str = "[...document.querySelectorAll('nav a, button, .tools a')]
   .filter((control) => { const box = control.getBoundingClientRect(); return box.width < 44 || box.height < 44; })
   .map((control) => control.textContent)";
 
+/// Builds a deck with four variants of each cast. Returns its folder and the number of slides.
 fn casts(name: &str) -> (std::path::PathBuf, u32) {
     let mut slides = HEADER.to_string();
     let mut scenes = String::new();

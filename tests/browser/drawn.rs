@@ -1,5 +1,5 @@
-//! What a browser on the author's machine draws for other programs: pictures, previews and PDF
-//! files.
+//! Tests the files that Synod renders with a browser on the author's machine: PNG and GIF pictures,
+//! link previews and PDF files. Also tests lists that appear one point at a time.
 
 use crate::binary::synod_binary;
 use crate::deck::{HEADER, address, built_as, root};
@@ -10,7 +10,7 @@ use std::io::BufReader;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// Runs a command that writes `file`, and returns where that is.
+/// Runs Synod with an output path as its last argument, and returns that path.
 fn written(arguments: &[&str], file: &str) -> PathBuf {
     let folder = root().join("target/browser-tests/drawn");
     fs::create_dir_all(&folder).expect("target can be written");
@@ -29,7 +29,7 @@ fn written(arguments: &[&str], file: &str) -> PathBuf {
     file
 }
 
-/// The pixels of a PNG file, with its width and height.
+/// Returns the pixels, the width and the height of a PNG file.
 fn pixels(file: &Path) -> (Vec<u8>, u32, u32) {
     let file = BufReader::new(File::open(file).expect("it was written"));
     let mut reader = png::Decoder::new(file)
@@ -40,7 +40,7 @@ fn pixels(file: &Path) -> (Vec<u8>, u32, u32) {
     (pixels, frame.width, frame.height)
 }
 
-/// The number of different values, which is small if nothing was drawn.
+/// Counts the distinct bytes. There are few if nothing was drawn.
 fn n_values(pixels: &[u8]) -> usize {
     let mut values = pixels.to_vec();
     values.sort_unstable();
@@ -48,7 +48,7 @@ fn n_values(pixels: &[u8]) -> usize {
     values.len()
 }
 
-/// A still picture is twice as large as one that moves, and shows the end of the story.
+/// A PNG has twice the width of the animated picture, and is not blank.
 pub async fn still(browser: &mut Browser) {
     let file = written(&["picture", "-q", "large"], "large.png");
     let (pixels, width, height) = pixels(&file);
@@ -63,7 +63,7 @@ pub async fn still(browser: &mut Browser) {
     );
 }
 
-/// A film that moves in other programs takes as long as the picture that moves in a browser.
+/// A GIF lasts as long as the animated SVG of the same scene.
 pub async fn film(browser: &mut Browser) {
     let file = written(&["picture", "-q", "large"], "large.gif");
     let reader = BufReader::new(File::open(&file).expect("it was written"));
@@ -120,7 +120,7 @@ pub async fn document(_: &mut Browser) {
 
 const LIST: &str = "- The first point<br>- The second point<br>- The third point";
 
-/// A deck with an address has a picture of each slide, on which all points are there.
+/// A deck with an `address` has a preview image of each slide, which shows all points of a list.
 pub async fn previews(browser: &mut Browser) {
     let settings = "title = \"A deck\"\naddress = \"https://example.org/deck\"\n";
     let header = HEADER.replace('\n', "\tonebyone:int\n");

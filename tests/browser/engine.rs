@@ -23,8 +23,8 @@ use std::time::{Duration, Instant};
 use tempfile::TempDir;
 use tokio::runtime::{Builder, Runtime};
 
-/// How long a page may take to respond. Only a page that hangs takes minutes, however busy the
-/// machine is.
+/// The timeout for a page to respond. It is generous, so that only a hang exceeds it, however busy
+/// the machine is.
 pub const PATIENCE: Duration = Duration::from_secs(240);
 
 /// A browser engine and how to start it.
@@ -54,7 +54,7 @@ pub const CHROMIUM: Engine = Engine {
     capabilities: |scripts| chromium("/usr/bin/chromium-headless-shell", scripts),
 };
 
-/// All of Chromium, which can hide a window and switch scripts off.
+/// The full Chromium, which can hide a window and switch scripts off.
 pub const WHOLE_CHROMIUM: Engine = Engine {
     capabilities: |scripts| chromium("/usr/bin/chromium", scripts),
     ..CHROMIUM
@@ -113,13 +113,13 @@ pub fn run(engine: &'static Engine, scripts: Scripts, scenario: &impl AsyncFn(&m
     }
 }
 
-/// Whether Chromium says that a page no longer hears from `synod watch`. When a scenario ends, so
-/// does its server, but its page may still be open.
+/// Returns whether a message reports a lost live-reload connection. That is harmless: the server
+/// ends with its scenario, while the page may still be open.
 fn is_end_of_news(message: &str) -> bool {
     message.contains("/.live - Failed to load resource: net::ERR_")
 }
 
-/// A cleared browser from an earlier scenario, if there is one.
+/// Takes a cleared browser from an earlier scenario, if there is one.
 fn idle(engine: &Engine, scripts: Scripts) -> Option<Session> {
     let mut idle = IDLE.lock().expect("nothing panics here");
     // Tests run engine by engine, so the browsers of other engines are no longer needed.
@@ -164,8 +164,8 @@ impl Session {
     }
 }
 
-/// The browser reports each kind of mistake in a test page. This proves that we would notice
-/// mistakes elsewhere.
+/// Checks that `take_errors` sees both a logged error and an exception. Otherwise all other
+/// scenarios could pass for the wrong reason.
 pub async fn mistakes_are_heard(browser: &mut Browser) {
     let folder = TempDir::new().expect("a folder can be made");
     let page = folder.path().join("wrong.html");
@@ -236,17 +236,18 @@ impl Browser {
         self.client.set_window_size(WIDTH, HEIGHT).await
     }
 
-    /// The folder of the shipped deck.
+    /// Returns the output folder of the shipped deck, built for this engine.
     pub fn deck(&self) -> &'static Path {
         shipped(self.needs_listener())
     }
 
-    /// Whether the engine does not expose its console to its driver.
+    /// Returns whether pages need the injected error listener, because the engine does not expose
+    /// its console to its driver.
     pub fn needs_listener(&self) -> bool {
         self.engine.name == "webkit"
     }
 
-    /// Opens a page and waits until all of it is there: drivers sometimes return earlier.
+    /// Opens a page and waits until it has loaded, because drivers sometimes return earlier.
     pub async fn open(&self, address: &str) {
         self.client
             .goto(address)
@@ -255,7 +256,8 @@ impl Browser {
         self.wait_for("document.readyState === 'complete'").await;
     }
 
-    /// Runs a script and returns its result. The page's policy does not apply to it.
+    /// Evaluates a JavaScript expression and returns its value. The page's content security policy
+    /// does not apply to it.
     pub async fn ask(&self, script: &str) -> Value {
         let asked = self
             .client
@@ -264,7 +266,7 @@ impl Browser {
         asked.unwrap_or_else(|error| panic!("{script}: {error}"))
     }
 
-    /// Waits until a script returns true.
+    /// Polls until a JavaScript expression is true.
     pub async fn wait_for(&self, script: &str) {
         let start = Instant::now();
         loop {
@@ -288,8 +290,8 @@ impl Browser {
         }
     }
 
-    /// Waits until the slide `state` has loaded and its script has started. In full screen, it may
-    /// be above another page. Then its address is reloaded, which opens the slide itself.
+    /// Waits until the slide `state` has loaded and its script has started. A slide may be shown in
+    /// a frame above another page; then the URL is reloaded, which opens the slide itself.
     pub async fn wait_for_slide(&self, state: u32) {
         let is_there = format!("document.querySelector('main[data-slide=\"{state}\"]')");
         let ready = "document.documentElement.hasAttribute('data-ready')";
@@ -342,7 +344,7 @@ impl Browser {
             .to_string()
     }
 
-    /// The errors and policy violations that the engine has reported since the last call.
+    /// Returns the errors and policy violations that the engine has reported since the last call.
     pub async fn complaints(&mut self) -> Vec<String> {
         if self.engine.name == "chromium" {
             return self
@@ -391,7 +393,7 @@ impl Browser {
             .collect()
     }
 
-    /// One of Chromium's logs.
+    /// Returns the entries that one of Chromium's logs has gained since the last call.
     pub async fn log(&self, kind: &str) -> Vec<Value> {
         let command = Extension {
             path: "se/log",
@@ -405,8 +407,8 @@ impl Browser {
         answer.as_array().cloned().unwrap_or_default()
     }
 
-    /// Waits in the page. The page's own timers that are due by then have run, however busy the
-    /// machine is.
+    /// Sleeps on a timer in the page. The page's own timers that are due by then have run, however
+    /// busy the machine is.
     pub async fn pause(&self, ms: u32) {
         self.ask(&format!(
             "new Promise((done) => setTimeout(() => done(true), {ms}))"
@@ -414,7 +416,7 @@ impl Browser {
         .await;
     }
 
-    /// Waits until the page has drawn itself again.
+    /// Waits for the next animation frame.
     async fn frame(&self) {
         let next = "new Promise((done) => requestAnimationFrame(() => done(true)))";
         self.ask(next).await;
@@ -429,7 +431,7 @@ impl Browser {
         self.frame().await;
     }
 
-    /// Sets the size of the page to that of a phone or a zoomed window; Chromium only.
+    /// Emulates a viewport of any size, such as a phone or a zoomed window. Chromium only.
     pub async fn set_screen(&self, width: u32, height: u32) {
         let size =
             json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
@@ -438,7 +440,7 @@ impl Browser {
         self.frame().await;
     }
 
-    /// Sends a command of Chromium's own protocol and returns the response.
+    /// Sends a command of the Chrome DevTools Protocol and returns the response.
     pub async fn tell_page(&self, command: &str, params: Value) -> Value {
         let body = json!({ "cmd": command, "params": params });
         let command = Extension {
@@ -496,6 +498,7 @@ impl Drop for Driver {
     }
 }
 
+/// Starts the WebDriver server of an engine. Returns it with its port and the path of its log.
 fn start_driver(engine: &Engine) -> (Driver, u16, PathBuf) {
     static NTH: AtomicU32 = AtomicU32::new(0);
     let tools = root().join("target/tools/bin");
@@ -554,6 +557,7 @@ fn start_driver(engine: &Engine) -> (Driver, u16, PathBuf) {
 }
 
 fn chromium(binary: &str, scripts: Scripts) -> Value {
+    // In Chromium's content settings, 1 allows and 2 blocks.
     let javascript = if scripts == Scripts::On { 1 } else { 2 };
     let mut arguments = vec![
         "--headless=new",

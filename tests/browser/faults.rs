@@ -1,4 +1,4 @@
-//! Faults that readers can cause from a menu, and runs that stop by themselves.
+//! Tests the menus of faults and choices, and runs that pause when they violate a claim.
 
 use crate::access::findings_with;
 use crate::controls::TIME;
@@ -37,7 +37,7 @@ invariant alone
 search every order of 2 clients, 1 server
 ";
 
-/// A deck of two slides, the second of which plays the lock.
+/// Builds a deck of two slides, the second of which plays `LOCK`.
 fn locked(browser: &Browser, name: &str, scene: &str) -> PathBuf {
     let name = format!("{name}-{}", browser.engine.name);
     let slides = format!("{HEADER}0\tA\t\t1\t1\t1\t0\n1\tB\tC\t1\t1\t1\t1\n");
@@ -67,7 +67,7 @@ pub async fn choose(browser: &Browser, what: &str) {
     browser.wait_for("!document.querySelector('dialog')").await;
 }
 
-/// Points at the middle of an element with the mouse, or with a finger.
+/// Clicks or taps the centre of an element, with real pointer events.
 async fn point(browser: &Browser, element: &str, finger: bool) {
     let middle = format!(
         "(({{ left, top, width, height }}) => [Math.round(left + width / 2), Math.round(top + height / 2)])\

@@ -1,5 +1,5 @@
-//! The layout of slides: it is the same on every slide, and the selected tab stays open from slide
-//! to slide.
+//! Tests the parts of a slide around its picture: their stable positions, tabs, dialogs, and
+//! embedding in other pages.
 
 use crate::controls::TIME;
 use crate::deck::{address, large, page, rows, spoken};
@@ -36,7 +36,7 @@ const PLACES: &str = "(() => {
     return [closed, open];
   })()";
 
-/// Whether two answers differ by no more than a pixel anywhere.
+/// Returns whether two JSON values are equal, allowing numbers to differ by one pixel.
 fn is_near(one: &Value, other: &Value) -> bool {
     match (one, other) {
         (Value::Array(one), Value::Array(other)) => {
@@ -247,7 +247,7 @@ pub async fn embedded(browser: &mut Browser) {
         fields[0].as_str().unwrap_or(""),
         fields[1].as_str().unwrap_or(""),
     );
-    // After the run, a link says which format it has.
+    // The version of the link format follows the run, after an underscore.
     assert!(link.contains(&format!("23.html{run}_")), "{link}");
     let start = "<iframe src=\"file://";
     assert!(
@@ -285,7 +285,7 @@ pub async fn folded(browser: &mut Browser) {
         .enter_frame()
         .await
         .expect("the frame has a page");
-    // Everything on its way is between the actors.
+    // Every message in flight has a size and is inside the picture.
     let places = "((all, { width }) => all.length > 0 && all.every((one) => \
         one.x > 0 && one.width > 9 && one.right < width))(\
         [...document.querySelectorAll('[data-message]')].map((one) => one.getBoundingClientRect()), \

@@ -1,4 +1,4 @@
-//! Questions, and the answers from which readers choose before a story.
+//! Tests guesses: questions that readers answer before a story plays.
 
 use crate::engine::Browser;
 use crate::player::open;

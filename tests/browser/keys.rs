@@ -1,4 +1,4 @@
-//! Keys, the theme, and swipes.
+//! Tests keyboard shortcuts, full screen, the theme switch, and swipes.
 
 use crate::deck::{HEADER, address, built_with};
 use crate::engine::Browser;
@@ -149,11 +149,11 @@ pub async fn quick(browser: &mut Browser) {
     browser.open(&address(browser.deck(), "index.html")).await;
 }
 
-/// The slide that is shown, which may be above the page.
+/// The number of the visible slide, which may be in a frame above the page.
 const SHOWN: &str = "document.querySelector('main').dataset.slide";
 const IS_FULL: &str = "!!document.fullscreenElement";
 
-/// A deck of five slides without pictures.
+/// Builds a deck of five slides without pictures, and returns the URL of the first.
 fn plain(browser: &Browser) -> String {
     let slides: String = (0..5)
         .map(|state| format!("{state}\tSlide {state}\tText.\t1\t1\t1\t0\n"))
@@ -165,7 +165,7 @@ fn plain(browser: &Browser) -> String {
     )
 }
 
-/// A browser ignores keys while it replaces a page, so keys must not make it do that.
+/// A browser ignores keys while it loads another page, so keys must change slides without that.
 pub async fn in_a_window(browser: &mut Browser) {
     browser.open(&plain(browser)).await;
     browser.wait_for_slide(0).await;
@@ -198,7 +198,7 @@ pub async fn real(browser: &mut Browser) {
     browser.wait_for_slide(4).await;
 }
 
-/// Full screen stays on from slide to slide, also when the browser goes back. Controls are quiet,
+/// Full screen stays on from slide to slide, also when the browser goes back. Controls fade out,
 /// and the next key after a black screen only shows the slide again.
 pub async fn full_screen(browser: &mut Browser) {
     let next = char::from(Key::PageDown).to_string();

@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 /// The maximum number of events in a demo.
 const EVENTS_MAX: usize = 120;
 
-/// The states of a lesson's slides, from its table.
+/// Reads the states of a lesson's slides from its table.
 pub fn states(source: &Path) -> Vec<u32> {
     let table = fs::read_to_string(source.join("slides.tsv")).expect("it is there");
     let state = |line: &str| line.split('\t').next().and_then(|cell| cell.parse().ok());
@@ -35,7 +35,7 @@ fn played(browser: &Browser) -> impl Iterator<Item = (String, PathBuf)> + use<> 
     lessons().into_iter().take(sized(1, all))
 }
 
-/// Opens a slide and returns whether it plays by itself.
+/// Opens a slide, and returns whether it has a demo that the Play button starts.
 async fn open(browser: &Browser, folder: &Path, state: u32) -> bool {
     browser.open("about:blank").await;
     browser.open(&slide(folder, state)).await;
@@ -82,8 +82,8 @@ async fn play_on(browser: &Browser, at: &str) -> bool {
     played == json!("stopped")
 }
 
-/// Whether a line of `scenes.toml` refers to a claim: in `find`, or as one that a story violates.
-/// Readers break those in dares, and guesses are only about them.
+/// Returns whether a line of `scenes.toml` makes its run stop at a claim: a `find`, or a story that
+/// violates one. Dares and guesses name claims too, but their demos do not stop there.
 fn asks_for_an_end(source: &Path, line: &str) -> bool {
     if ["dare = ", "always = ", "breaks = ", "when = "]
         .iter()
@@ -200,7 +200,7 @@ async fn covered(browser: &Browser) -> Vec<String> {
         .collect()
 }
 
-/// There are no findings on any slide or on the front page, in light and in dark mode.
+/// axe-core finds no violations on any slide or on the front page, in light and in dark mode.
 pub async fn axe(browser: &mut Browser) {
     let mut pages = vec![address(&site(), "index.html")];
     for (name, source) in lessons() {

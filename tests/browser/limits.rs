@@ -16,14 +16,14 @@ const STATUS: &str = "[role=status]";
 /// Text that could end a script or a comment early, or that a browser could interpret as markup.
 const MARKUP: &str = "<!-- <script> </script> ]]> \u{2028} <b>3 < 4";
 
-/// A deck of two slides, the second of which plays a protocol.
+/// Builds a deck of two slides, the second of which plays a protocol.
 fn playing(name: &str, protocol: &str, scene: &str) -> PathBuf {
     let slides = format!("{HEADER}0\tA\t\t1\t1\t1\t0\n1\tB\t\t1\t1\t1\t1\n");
     let scenes = format!("[scene.play]\nslides = [1]\nprotocol = \"play\"\n{scene}");
     deck::built_with(name, &slides, &scenes, &[("play", protocol)], &[])
 }
 
-/// Opens the slide of [`playing`] at a run.
+/// Opens the second slide of a deck from `build_protocol_deck`, with a URL fragment.
 async fn at(browser: &Browser, folder: &Path, fragment: &str) {
     browser.open("about:blank").await;
     browser

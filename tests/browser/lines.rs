@@ -1,4 +1,4 @@
-//! Pictures with a line for each actor, along which time runs.
+//! Tests space-time diagrams (`picture = "lines"`), in which time runs along a line for each actor.
 
 use crate::deck::{HEADER, address, built_with, lesson, page};
 use crate::engine::Browser;
@@ -6,7 +6,7 @@ use crate::player::{click, to_end};
 use serde_json::json;
 use std::fs;
 
-/// Everything that stands in the lines of a document, as text, one for each arrangement.
+/// A function that serialises the shapes and texts of a document's diagram, once for each layout.
 const DRAWN: &str = "((of) => [...of.querySelectorAll('main .history')].map((group) => \
     [...group.querySelectorAll('path, circle, text')].map((one) => \
     one.tagName + ' ' + ['d', 'cx', 'cy', 'x', 'y'].map((name) => one.getAttribute(name) || '') \
@@ -71,7 +71,8 @@ story = [
 ]
 ";
 
-/// Two values at an event need no smaller letters, no higher page, and no event less.
+/// With two values at each event, all events are drawn, the font stays legible, and the page does
+/// not scroll.
 async fn two_values(browser: &Browser) {
     let slides = format!("{HEADER}0\tA\tB\t1\t1\t1\t1\n");
     let name = format!("causal-{}", browser.engine.name);

@@ -32,7 +32,7 @@ const PAUSED_SOON: &str = "(() => {
 const MESSAGES: &str = "[...document.querySelectorAll('[data-message]')]\
     .map((message) => message.getAttribute('transform')).join()";
 
-/// The number of animation frames and timers that the page requests in a second.
+/// Counts the animation frames and timers that the page requests in one second.
 async fn asks(browser: &Browser) -> Value {
     // A click is saved to the address with a delay, so we wait for that first.
     browser.pause(500).await;

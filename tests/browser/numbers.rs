@@ -1,4 +1,5 @@
-//! Numbers that a reader changes: the picture follows, and so does what a search has found.
+//! Tests the numbers that readers can change, such as the size of a cluster: the picture and the
+//! search result follow.
 
 use crate::access;
 use crate::deck::{lesson, slide};
@@ -11,8 +12,9 @@ const SEEN: &str = "[document.querySelectorAll('[data-actor]').length, \
     document.querySelector('.turned').checkVisibility() && \
     document.querySelector('.turned output').textContent[0]].join()";
 
-/// The numbers of a slide with a question wait for the end of its story. Then they can be changed
-/// with the keyboard. A link and Reset keep their promises, and what goes wrong can be watched.
+/// On a slide with a question, the numbers are hidden until its story ends. Then they can be
+/// changed by keyboard and mouse, and a counterexample can be played. A link restores the numbers,
+/// and Reset returns to the author's.
 pub async fn all(browser: &mut Browser) {
     let page = slide(&lesson("quorums", browser.needs_listener()), 6);
     browser.open(&page).await;
@@ -28,7 +30,7 @@ pub async fn all(browser: &mut Browser) {
         .await;
     assert_eq!(browser.ask(SEEN).await, json!("6,5,4,2,false"));
 
-    // ← chooses the value before.
+    // ← selects the previous value.
     let focus = "(document.querySelector('.numbers :checked').focus(), true)";
     browser.ask(focus).await;
     browser.press("\u{E012}").await;

@@ -1,5 +1,6 @@
-//! A browser of five years ago, played by one of today: in the page, everything that is new to the
-//! old one has a name that no browser knows.
+//! Tests the fallbacks for browsers of five years ago, and for forced colours. An old browser is
+//! simulated by renaming newer features in the page, so that today's does not recognise them
+//! either.
 
 use crate::deck::{HEADER, built_with};
 use crate::engine::Browser;
@@ -8,7 +9,7 @@ use serde_json::json;
 use std::fs;
 use std::path::PathBuf;
 
-/// What older browsers lack, and a name for it that means nothing.
+/// Features that older browsers lack, each with a meaningless replacement.
 const LACKING: [(&str, &str); 4] = [
     ("light-dark(", "unknown-dark("),
     ("color-mix(", "unknown-mix("),
@@ -16,7 +17,7 @@ const LACKING: [(&str, &str); 4] = [
     ("dvh", "unknownvh"),
 ];
 
-/// A deck whose second slide plays.
+/// Builds a deck whose second slide plays a protocol.
 fn deck(name: &str) -> PathBuf {
     let slides = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t1\n");
     let scenes = "[scene.pays]\nslides = [1]\nprotocol = \"single\"\n\
@@ -36,7 +37,7 @@ pub async fn readable(browser: &mut Browser) {
         );
         text = text.replace(new, unknown);
     }
-    // The policy has the hashes of the scripts and styles as they were.
+    // The policy's hashes no longer match the edited scripts and styles.
     text = text.replace("Content-Security-Policy", "nothing");
     let page = folder.join("older.html");
     fs::write(&page, text).expect("target can be written");

@@ -1,5 +1,5 @@
-//! Slides without a drawn picture, as people write them for any lecture: texts, images, tables, code
-//! and formulas in every mixture.
+//! Tests the layout of slides without a scene, as in any lecture: texts, images, tables, code and
+//! formulas in every combination.
 
 use crate::deck::{address, built, root};
 use crate::engine::Browser;
@@ -18,7 +18,7 @@ const SCREENS: [(u32, u32); 5] = [
 const POINTS: &str = "- The first point<br>- The second<br>- The third";
 const CODE: &str = "```<br>ask all<br>    wait for a majority<br>tell all<br>```";
 
-/// What is wrong with the open slide.
+/// Lists the layout problems of the open slide.
 const FAULTS: &str = include_str!("ordinary.js");
 
 /// A window may be too low for any image, such as that of a hidden frame. The page still works.
@@ -57,7 +57,7 @@ pub async fn code_on_a_phone(browser: &mut Browser) {
     }
 }
 
-/// Templates that authors have copied from earlier versions mark such slides in another way.
+/// Templates that authors have copied from earlier versions lack the class `plain` on such slides.
 pub async fn in_older_templates(browser: &mut Browser) {
     let template = include_str!("../../templates/page.html");
     let older = template.replace("{% if slide.plain %} plain", "{% if slide.plain %}");

@@ -27,7 +27,7 @@ const SCREENS: [(u32, u32); 6] = [
     (844, 390),
 ];
 
-/// The requirements for a page.
+/// The layout requirements for a page.
 #[derive(Clone, Copy)]
 struct Asked {
     /// The selector of the main content.
@@ -91,7 +91,7 @@ const PAPER: Asked = Asked {
     letters: [5.0; 2],
 };
 
-/// The problems of the open page on these screens.
+/// Returns the layout problems of the open page on these screens.
 async fn faults(
     browser: &Browser,
     name: &str,
@@ -252,7 +252,6 @@ pub async fn others(browser: &mut Browser) {
 /// A computer and a phone, for decks whose pages differ little from others.
 const FEW: [(u32, u32); 2] = [(1280, 720), (390, 844)];
 
-/// A short deck in Hebrew.
 fn hebrew() -> PathBuf {
     let slides = format!(
         "{HEADER}0\t\t\t0\t0\t1\t0\n\
@@ -280,8 +279,7 @@ fn hebrew() -> PathBuf {
     )
 }
 
-/// Everything has its place in a deck that is written from right to left, where the next slide is
-/// on the left.
+/// All pages of a right-to-left deck fit, and ← goes to the next slide.
 pub async fn right_to_left(browser: &mut Browser) {
     let folder = hebrew();
     browser.open(&address(&folder, "index.html")).await;
@@ -376,7 +374,7 @@ pub async fn on_a_strict_host(browser: &mut Browser) {
         let light = "rgb(255, 255, 255),rgb(31, 95, 191),rgb(255, 255, 255),rgb(28, 31, 36)";
         assert_eq!(browser.ask(fills).await, json!(light), "{page}");
     }
-    // The browser reports what the policy blocks.
+    // Discard the reports of what the policy has blocked, which would fail the scenario.
     browser.complaints().await;
 }
 
@@ -544,7 +542,7 @@ pub async fn photos(browser: &mut Browser) {
     }
 }
 
-/// The line that stands on every slide covers no control, and neither does the logo.
+/// The footer covers neither a control nor the logo.
 pub async fn footed(browser: &mut Browser) {
     let settings = "title = \"A deck\"\nlogo = \"logo.svg\"\nfooter = \"Systems, 7 May 2027\"\n";
     let protocol =

@@ -1,5 +1,5 @@
-//! Peers on an ellipse: for any cast, nothing is covered at rest, while messages are in flight, or
-//! on paper.
+//! Tests the layout of peers on an ellipse: for any cast, nothing is covered at rest, while
+//! messages are in flight, or on paper.
 
 use crate::deck::{HEADER, address, built_with, lesson, lessons, page, rows, slide};
 use crate::engine::Browser;
@@ -12,8 +12,8 @@ use std::path::PathBuf;
 /// another, and the smallest font size.
 pub const COVERED: &str = include_str!("covered.js");
 
-/// A protocol of servers with this many registers that send to each other, on their own or when
-/// asked.
+/// Generates a protocol of servers that message each other, after a click or, with `has_client`,
+/// after a client's request.
 fn protocol(registers: usize, asked: bool) -> String {
     let shown = [
         ("term", ""),

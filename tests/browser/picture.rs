@@ -9,7 +9,8 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-/// A picture from the shipped deck, in a folder with a page that shows it as an image.
+/// Exports a scene of the shipped deck as SVG, with a page that shows it as an image. Returns their
+/// folder.
 fn picture(engine: &str) -> PathBuf {
     let folder = root()
         .join("target/browser-tests")

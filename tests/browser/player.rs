@@ -1,4 +1,5 @@
-//! Slides that play: clicks, moving through time, and links to moments.
+//! Tests the player: clicks, moving through time, and links to moments. Also has the helpers with
+//! which other scenarios operate a slide.
 
 use crate::deck::{HEADER, address, built_with, large, page};
 use crate::engine::Browser;
@@ -77,12 +78,13 @@ pub async fn from_menu(browser: &Browser, item: &str) {
         .await;
 }
 
-/// The script expression for the figure of an actor.
+/// Returns the JavaScript expression for the element of an actor.
 pub fn figure(actor: &str) -> String {
     format!("document.querySelector('[data-actor=\"{actor}\"]')")
 }
 
-/// Clicks on an element, even if something is moving above it.
+/// Dispatches a click to the element that a JavaScript expression returns, even if something is
+/// moving above it.
 pub async fn click_on(browser: &Browser, element: &str) {
     let clicked = format!("{element}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))");
     browser.ask(&clicked).await;
@@ -219,7 +221,7 @@ pub async fn links(browser: &mut Browser) {
     open_large(browser, 23, fragment).await;
     let picture = browser.ask(PICTURE).await;
     assert_eq!(picture, json!(LINKED), "the moment that the link is");
-    // The page writes the address anew, in today's format.
+    // The page rewrites the URL in the current format.
     browser
         .wait_for(&format!("location.hash.startsWith('{fragment}_')"))
         .await;
@@ -374,9 +376,9 @@ pub async fn keys(browser: &mut Browser) {
         .await;
 }
 
-/// Does hundreds of random things, including tabs and switches. There must be no errors, learners
-/// must agree and serials rise unless a line is struck out, and the address must always match the
-/// moment.
+/// A monkey test: hundreds of random clicks, also on tabs and switches. There must be no errors,
+/// learners must agree and serials rise unless a line is struck out, and the URL must always match
+/// the moment.
 pub async fn small_monkey(browser: &mut Browser) {
     for state in [22, 23] {
         if sized(state == 23, true) {
@@ -402,7 +404,7 @@ async fn wander(browser: &Browser, state: u32, part: u32) {
     );
 }
 
-/// Does four thousand random things, and checks that the page does not use more and more memory.
+/// A longer monkey test, which checks that the page does not use more and more memory.
 pub async fn monkey(browser: &mut Browser) {
     for state in [22, 23] {
         open_large(browser, state, "").await;

@@ -1,5 +1,6 @@
-//! Messages at rest: when a sentence has been told, every message that is under way is visible, on
-//! its own line, apart from the others and in the order of sending, however the reader got there.
+//! Tests where messages in flight stand while a story is paused after a sentence. Each must be
+//! visible, on its own channel, apart from the others and in the order of sending, however the
+//! reader got there.
 
 use crate::deck::{self, HEADER, address, lesson, lessons, page, rows, slide};
 use crate::engine::Browser;
@@ -9,8 +10,8 @@ use serde_json::json;
 
 const SCREENS: [(u32, u32); 3] = [(1280, 720), (820, 1180), (390, 844)];
 
-/// Slides on which many messages rest, two on the same line, or those of one sentence as those of
-/// the one before, but to somebody else: all that the quick suite looks at.
+/// The difficult slides, and the only ones that the quick suite checks: many messages rest there,
+/// two share a channel, or a sentence repeats the previous one's messages to other receivers.
 const TELLING: [(&str, u32); 4] = [
     ("one-seat", 7),
     ("quorums", 1),
@@ -18,7 +19,7 @@ const TELLING: [(&str, u32); 4] = [
     ("two-phase-commit", 11),
 ];
 
-/// Everybody tells everybody, also themselves.
+/// Every node sends to all nodes, including itself.
 const GOSSIP: &str = "role teller outside\n    told = no or yes\n    \
     action tell by hand\n        when told = no\n        told = yes\n        \
     send tale() to nodes\n\n\
@@ -26,7 +27,7 @@ const GOSSIP: &str = "role teller outside\n    told = no or yes\n    \
     on tale()\n        send news() to nodes\n    \
     on news() from n\n        add n to heard\n";
 
-/// The addresses of the slides to look at.
+/// Builds the decks, and returns the URLs of the slides to check.
 fn pages(browser: &Browser) -> Vec<String> {
     let scenes = "[scene.s]\nslides = [0]\nprotocol = \"gossip\"\n\
         cast = { teller = 1, node = 3 }\ndrive = \"auto\"\nstory = [\n    \
@@ -49,7 +50,7 @@ fn pages(browser: &Browser) -> Vec<String> {
     pages
 }
 
-/// Looks at the end of every sentence, on a projector, an upright tablet and a phone.
+/// Checks the end of every sentence, on a projector, an upright tablet and a phone.
 pub async fn after_each_sentence(browser: &mut Browser) {
     let (mut count, mut found) = (0, Vec::new());
     for page in pages(browser) {

@@ -1,5 +1,4 @@
-//! The signs of a picture explain themselves, and lists that are too long for their cards can be
-//! read.
+//! Tests the hint that explains the symbols of a picture, and the tooltip of a truncated list.
 
 use crate::deck::{HEADER, address, built_with};
 use crate::engine::Browser;
@@ -54,7 +53,7 @@ pub async fn all(browser: &mut Browser) {
     };
     assert_eq!(browser.ask(&point(".cells rect")).await, json!(list));
     assert_eq!(browser.ask(&point(".badge")).await, json!(""));
-    // WebKit tells a window in the background nothing about the focus, so this test says it instead.
+    // WebKit sends no focus events to a window in the background, so the test dispatches one.
     let focus = format!(
         "({server}.focus({{ focusVisible: true }}), document.hasFocus() || \
          ({server}.matches = () => true, \

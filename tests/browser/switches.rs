@@ -24,8 +24,8 @@ const STRUCK: &str = "[...new Set([...document.querySelectorAll('.struck')].map(
 const LACKING: &str = "document.querySelector('.lacking')?.textContent || ''";
 const STATUS: &str = "document.querySelector('[role=status]').textContent";
 
-/// A line can be struck out and restored, a click shows what goes wrong without it, and links and
-/// Reset keep it struck out.
+/// A line can be struck out and restored, and a click shows what goes wrong without it. A link
+/// keeps it struck out, and Reset restores it.
 pub async fn all(browser: &mut Browser) {
     open_large(browser, 23, "").await;
     show(browser, "code").await;

@@ -18,6 +18,7 @@ const SHOWN: &str = "[...['slide', 'beat'].map((name) => document.querySelector(
     '[data-actor]')].map((actor) => [actor.dataset.actor, actor.dataset.alive, ...[...actor\
     .querySelectorAll('[data-value]')].map((value) => value.dataset.value)].join(' '))].join('|')";
 
+/// The two windows of a talk.
 struct Talk<'b> {
     browser: &'b Browser,
     audience: WindowHandle,
@@ -27,6 +28,8 @@ struct Talk<'b> {
 }
 
 impl Talk<'_> {
+    /// A linear congruential generator with the constants of the C standard's example `rand`. Its
+    /// low bits are poor, so they are dropped.
     fn below(&mut self, bound: u32) -> u32 {
         self.chance = self.chance.wrapping_mul(1_103_515_245).wrapping_add(12_345);
         (self.chance >> 16) % bound
@@ -50,7 +53,8 @@ impl Talk<'_> {
         answer.unwrap_or(Value::Null)
     }
 
-    /// Waits until both windows show the same thing, at rest.
+    /// Waits until both windows show the same state at rest, and returns it. `last_action` is for
+    /// the message on failure.
     async fn agree(&self, after: &str) -> String {
         let mut seen = Vec::new();
         let begun = Instant::now();
@@ -344,7 +348,8 @@ story = [
 ]
 ";
 
-/// A talk with five slides. The second has a story of two beats, and the fourth one of three.
+/// Starts a talk with five slides. The second has a story of two beats, and the fourth one of
+/// three.
 async fn told<'b>(browser: &'b Browser, name: &str) -> Talk<'b> {
     let slides = ["Hello", "First", "Words", "Second", "Goodbye"];
     let rows = (0..)
@@ -575,7 +580,7 @@ pub async fn alone(browser: &mut Browser) {
         .await;
 }
 
-/// With one screen, the display stays on in full screen, and only there.
+/// With one screen, a wake lock keeps the display on in full screen, and only there.
 pub async fn stays_on(browser: &mut Browser) {
     browser.open(&address(browser.deck(), "1.html")).await;
     browser.wait_for_slide(1).await;

@@ -1,5 +1,5 @@
-//! The table of values beside a picture, buttons that do several things at once, and what messages
-//! carry.
+//! Tests the table of values beside a picture, buttons that trigger several actions at once, and
+//! the display of a message's payload.
 
 use crate::access::findings_with;
 use crate::deck::{self, HEADER, address};
@@ -71,7 +71,7 @@ pub async fn free_play(browser: &mut Browser) {
     );
     assert_eq!(rows[4], json!("from whom, N1||2|"));
 
-    // The next slide has the tab again that the reader chose: none.
+    // The table opened by default, so its tab must not stay open on another slide.
     browser.open(&address(&folder, "index.html")).await;
     let tab = "document.documentElement.dataset.tab";
     assert_eq!(browser.ask(tab).await, json!("closed"));

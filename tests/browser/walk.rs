@@ -1,4 +1,4 @@
-//! Walks from the first slide to the last and back, and checks that forbidden ways are closed.
+//! Tests navigation from the first slide to the last and back, and on slides that forbid it.
 
 use crate::deck::{HEADER, Row, address, built, page, rows};
 use crate::engine::Browser;
@@ -119,7 +119,7 @@ async fn is_whole(browser: &Browser, rows: &[Row], nth: usize) {
         "headings": 1, "stages": 1, "status": 1, "loaded": 0, "fits": true,
     });
     assert_eq!(seen, expected, "slide {}", row.state);
-    // The title of the window does not answer the question of a slide either.
+    // The window's title must not give away the answer to a slide's question.
     let title = browser.client.title().await.expect("a page has a title");
     let asked = browser
         .ask("document.querySelector('.asks > span')?.textContent ?? ''")

@@ -64,6 +64,7 @@ pub struct Proposer {
     used: i32,
     attempts: i32,
     phase: Phase,
+    /// Bit sets of the acceptors that have promised and voted, indexed by actor id.
     prepared: u16,
     votes: u16,
     adopted: i32,
@@ -81,7 +82,7 @@ pub struct Cast {
     pub adopts: bool,
 }
 
-/// An actor.
+/// An actor of any role. Its id decides which.
 #[derive(Clone, Debug)]
 pub struct Node {
     cast: Cast,
@@ -205,7 +206,7 @@ impl Node {
         }
     }
 
-    /// Whether a proposer can do something now.
+    /// Returns whether the guard of a proposer's action holds.
     fn may(&self, one: &Proposer, does: &Instruction) -> bool {
         let busy = matches!(one.phase, Phase::Preparing | Phase::Voting);
         let left = one.attempts < self.cast.tries;
@@ -239,6 +240,7 @@ impl Node {
             Msg::Refuse(s, highest)
                 if matches!(one.phase, Phase::Preparing | Phase::Voting) && s == one.serial =>
             {
+                // Each proposer owns every nth serial; skip to its first one above `highest`.
                 let rounds = (highest - one.serial).div_euclid(proposers) + 1;
                 self.give_up(one, one.serial + proposers * rounds);
             }
