@@ -14,6 +14,11 @@ const HEADER: &str = "\
 fn generate() -> String {
     let mut declarations = Declarations::default();
     declarations.visit::<crate::workspace::edit::texts::Text>();
+    declarations.visit::<crate::studio::api::StudioRequest>();
+    declarations.visit::<crate::studio::api::StudioResponse>();
+    declarations.visit::<crate::studio::api::StudioEvent>();
+    declarations.visit::<crate::workspace::starter::LessonChoice>();
+    declarations.visit::<crate::workspace::starter::LessonList>();
 
     let texts = declarations.by_name.into_values().map(|(_, text)| text);
     let text = format!("{HEADER}\n{}", texts.collect::<Vec<_>>().join("\n"));

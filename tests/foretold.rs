@@ -409,7 +409,7 @@ pub fn lines_in(language: &str) -> (String, u32) {
 /// Returns the line that makes the player open a scene, with the diagram and beats that it must
 /// show.
 fn opens(scene: &Play) -> Value {
-    json!({ "scene": wire::scene(scene), "diagram": diagram(scene), "beats": beats(scene) })
+    json!({ "scene": wire::serialize_scene(scene, wire::SceneMode::Playing), "diagram": diagram(scene), "beats": beats(scene) })
 }
 
 /// Returns the scenes of [`SWITCHED`], with their search results.

@@ -14,21 +14,45 @@ use synod::page::policy::Code;
 use synod::site::{self, Folder, Inputs};
 use synod::studio::Studio;
 
-/// What the program answers, and the files that belong to it.
-fn ask(studio: &mut Studio, question: &Value, files: Files) -> (Value, Files) {
-    let question = question.to_string();
-    studio.answer(question.as_bytes(), files, &mut |_| {
-        ControlFlow::Continue(())
-    })
+/// Sends a request as the page does. Returns the response and its files.
+fn ask(studio: &mut Studio, request: &Value, files: Files) -> (Value, Files) {
+    let request = serde_json::from_value(request.clone()).expect("it is a request");
+    let (response, files) = studio.handle_request(request, files, &mut |_| {});
+    (json!(response), files)
+}
+
+/// Sends a request as the editor does. Returns the response and the changed files.
+fn edit(studio: &mut Studio, request: &Value) -> (Value, Files) {
+    let request = json!({ "type": "edit", "body": request.to_string() });
+    let (response, files) = ask(studio, &request, Files::new());
+    let body = response["body"]
+        .as_str()
+        .expect("the editor gets a response");
+    (serde_json::from_str(body).expect("it is JSON"), files)
+}
+
+/// Runs the search job in a second studio, and hands its outcome back.
+fn run_search_job(studio: &mut Studio) {
+    let (job, files) = ask(studio, &json!({ "type": "getSearchJob" }), Files::new());
+    let mut worker = Studio::default();
+    ask(
+        &mut worker,
+        &json!({ "type": "updateFiles", "removed": [] }),
+        files,
+    );
+    let run = json!({ "type": "runSearchJob", "job": job["job"] });
+    let (response, _) = ask(&mut worker, &run, Files::new());
+    let finish = json!({ "type": "finishSearchJob", "outcome": response["outcome"] });
+    ask(studio, &finish, Files::new());
 }
 
 /// A studio with a new lesson, and its files.
 fn begun() -> (Studio, Files) {
     let mut studio = Studio::default();
-    let (_, files) = ask(&mut studio, &json!({ "do": "new" }), Files::new());
+    let (_, files) = ask(&mut studio, &json!({ "type": "newDeck" }), Files::new());
     ask(
         &mut studio,
-        &json!({ "do": "files", "removed": [] }),
+        &json!({ "type": "updateFiles", "removed": [] }),
         files.clone(),
     );
     (studio, files)
@@ -37,46 +61,31 @@ fn begun() -> (Studio, Files) {
 #[test]
 fn a_lesson_is_made_without_a_disk() {
     let (mut studio, mut files) = begun();
-    let (built, _) = ask(&mut studio, &json!({ "do": "build" }), Files::new());
-    let news = built["news"].as_str().expect("pages hear of a build");
-    assert!(
-        news.contains("\"mistakes\":\"\"") && news.contains("index.html"),
-        "{news}"
-    );
-    assert!(
-        built["unsearched"].as_u64().is_some_and(|left| left > 0),
-        "{built}"
-    );
+    let (built, status) = build(&mut studio);
+    assert_eq!(status["mistakes"], "");
+    assert!(status["pages"]["index.html"].is_string(), "{status}");
+    assert!(built["job"].is_number(), "{built}");
 
-    // The same questions as those of `synod watch`.
-    let mut edit = |question: Value| {
-        let question = json!({ "do": "edit", "question": question });
-        ask(&mut studio, &question, Files::new())
-    };
-    let (texts, _) = edit(json!({ "do": "texts", "page": "index.html" }));
-    let title = &texts["answer"]["texts"][0];
-    let (saved, changed) = edit(json!({
+    // The same requests as those of `synod watch`.
+    let (texts, _) = edit(&mut studio, &json!({ "do": "texts", "page": "index.html" }));
+    let title = &texts["texts"][0];
+    let change = json!({
         "do": "change", "page": "index.html",
         "spot": title["spot"], "before": title["written"], "text": "Mine",
-    }));
-    assert!(saved["answer"]["saved"].is_string(), "{saved}");
+    });
+    let (saved, changed) = edit(&mut studio, &change);
+    assert!(saved["saved"].is_string(), "{saved}");
     assert_eq!(changed.keys().collect::<Vec<_>>(), ["content/slides.tsv"]);
     files.extend(changed);
 
     // All searches run elsewhere, and their results are remembered here.
-    let (finished, made) = ask(
-        &mut studio,
-        &json!({ "do": "finish", "makes": "zip" }),
-        Files::new(),
-    );
-    let learn = json!({
-        "do": "learn", "found": finished["found"], "mistakes": finished["mistakes"],
-    });
-    ask(&mut studio, &learn, Files::new());
-    let (built, results) = ask(&mut studio, &json!({ "do": "build" }), Files::new());
-    assert_eq!(built["unsearched"], 0);
+    run_search_job(&mut studio);
+    let export = json!({ "type": "export", "format": "zip" });
+    let (_, made) = ask(&mut studio, &export, Files::new());
+    let (built, results) = ask(&mut studio, &json!({ "type": "build" }), Files::new());
+    assert_eq!(built["job"], Value::Null);
     assert_eq!(results.keys().collect::<Vec<_>>(), ["content/.checks"]);
-    let page = json!({ "do": "page", "path": "", "query": "" });
+    let page = json!({ "type": "getPage", "path": "", "query": "" });
     let (page, _) = ask(&mut studio, &page, Files::new());
     assert!(
         page["page"]
@@ -108,8 +117,8 @@ fn a_lesson_is_made_without_a_disk() {
 #[test]
 fn a_saved_copy_can_be_opened_again_however_it_was_packed() {
     let (mut studio, files) = begun();
-    let (_, packed) = ask(&mut studio, &json!({ "do": "pack" }), Files::new());
-    let (_, unpacked) = ask(&mut studio, &json!({ "do": "unpack" }), packed);
+    let (_, packed) = ask(&mut studio, &json!({ "type": "pack" }), Files::new());
+    let (_, unpacked) = ask(&mut studio, &json!({ "type": "unpack" }), packed);
     assert_eq!(unpacked, files);
 
     // Somebody has packed only the folder of the deck.
@@ -117,12 +126,12 @@ fn a_saved_copy_can_be_opened_again_however_it_was_packed() {
     let inner = inner.map(|(name, bytes)| (name.replacen("content/", "", 1), bytes.clone()));
     let inner = archive::pack("my lesson", &inner.collect()).expect("it is small");
     let inner = [("x.zip".to_string(), inner)].into();
-    let (_, unpacked) = ask(&mut studio, &json!({ "do": "unpack" }), inner);
+    let (_, unpacked) = ask(&mut studio, &json!({ "type": "unpack" }), inner);
     assert_eq!(unpacked, files);
 
     let other = [("x.zip".to_string(), b"no archive".to_vec())].into();
-    let (answer, _) = ask(&mut studio, &json!({ "do": "unpack" }), other);
-    assert!(answer["cannot"].is_string(), "{answer}");
+    let (answer, _) = ask(&mut studio, &json!({ "type": "unpack" }), other);
+    assert!(answer["message"].is_string(), "{answer}");
 }
 
 #[test]
@@ -141,7 +150,7 @@ fn the_files_that_are_left_out_of_an_archive_are_named() {
     all.extend(others.map(|name| (name.to_string(), b"x".to_vec())));
     let packed = archive::pack("lesson", &all).expect("it is small");
     let packed = [("x.zip".to_string(), packed)].into();
-    let (answer, unpacked) = ask(&mut studio, &json!({ "do": "unpack" }), packed);
+    let (answer, unpacked) = ask(&mut studio, &json!({ "type": "unpack" }), packed);
     assert_eq!(unpacked, files);
     let omitted = json!([".git/", "README.md", "content/figures/source.drawio"]);
     assert_eq!(answer["omitted"], omitted);
@@ -155,26 +164,30 @@ fn a_broken_claim_is_told_with_its_run() {
     let claim =
         "\ninvariant kept\n    all s in servers: s.holder = none\n    say \"{s} lends it.\"\n";
     let changed = [(name.to_string(), [&files[name], claim.as_bytes()].concat())].into();
-    let take = json!({ "do": "files", "removed": [] });
+    let take = json!({ "type": "updateFiles", "removed": [] });
     ask(&mut studio, &take, changed);
 
-    let (finished, _) = ask(&mut studio, &json!({ "do": "finish" }), Files::new());
-    let learn = json!({
-        "do": "learn", "found": finished["found"], "mistakes": finished["mistakes"],
-        "scene": finished["scene"],
-    });
-    ask(&mut studio, &learn, Files::new());
-    let (built, _) = ask(&mut studio, &json!({ "do": "build" }), Files::new());
-    let news = built["news"].as_str().unwrap_or_default();
+    build(&mut studio);
+    run_search_job(&mut studio);
+    let (built, status) = build(&mut studio);
+    let errors = status["mistakes"].as_str().unwrap_or_default();
     assert!(
-        news.contains("lock.protocol") && news.contains("lends it."),
-        "{news}"
+        errors.contains("lock.protocol") && errors.contains("lends it."),
+        "{errors}"
+    );
+    assert_eq!(built["job"], Value::Null);
+
+    let export = json!({ "type": "export", "format": "zip" });
+    let (refusal, _) = ask(&mut studio, &export, Files::new());
+    let message = refusal["message"].as_str().unwrap_or_default();
+    assert!(
+        message.contains(" --> content/protocols/lock.protocol:"),
+        "{refusal}"
     );
 
     // It can become a slide.
-    let keep = json!({ "do": "keep", "page": "lock.html", "scene": finished["scene"] });
-    let keep = json!({ "do": "edit", "question": keep });
-    let (_, changed) = ask(&mut studio, &keep, Files::new());
+    let keep = json!({ "do": "keep", "page": "lock.html", "scene": status["scene"] });
+    let (_, changed) = edit(&mut studio, &keep);
     let scenes = String::from_utf8_lossy(&changed["content/scenes.toml"]);
     assert!(scenes.contains("[scene.kept]"), "{scenes}");
 }
@@ -185,9 +198,8 @@ fn what_somebody_has_played_becomes_a_story() {
     let question = json!({
         "do": "tell", "page": "lock.html", "run": "#run=0/1a1/9000", "sentences": [],
     });
-    let question = json!({ "do": "edit", "question": question });
-    let (told, files) = ask(&mut studio, &question, Files::new());
-    assert!(told["answer"]["saved"].is_string(), "{told}");
+    let (told, files) = edit(&mut studio, &question);
+    assert!(told["saved"].is_string(), "{told}");
 
     let scenes = String::from_utf8_lossy(&files["content/scenes.toml"]);
     assert!(
@@ -202,16 +214,15 @@ fn add(studio: &mut Studio, files: &[(&str, &str)]) -> Files {
     let files: Files = files
         .map(|(name, text)| (name.to_string(), text.as_bytes().to_vec()))
         .collect();
-    let question = json!({ "do": "files", "removed": [] });
+    let question = json!({ "type": "updateFiles", "removed": [] });
     ask(studio, &question, files.clone());
     files
 }
 
 /// Builds the lesson. Returns the answer, and the news for its pages.
 fn build(studio: &mut Studio) -> (Value, Value) {
-    let (built, _) = ask(studio, &json!({ "do": "build" }), Files::new());
-    let news = built["news"].as_str().expect("pages hear of a build");
-    let news = serde_json::from_str(news).expect("it is JSON");
+    let (built, _) = ask(studio, &json!({ "type": "build" }), Files::new());
+    let news = built["status"].clone();
     (built, news)
 }
 
@@ -221,7 +232,7 @@ fn served_pages(studio: &mut Studio) -> Vec<(String, String)> {
     assert_eq!(news["mistakes"], "");
     let names = news["pages"].as_object().expect("there are pages").keys();
     let pages = names.map(|name| {
-        let question = json!({ "do": "page", "path": name, "query": "" });
+        let question = json!({ "type": "getPage", "path": name, "query": "" });
         let (answer, _) = ask(studio, &question, Files::new());
         let page = answer["page"].as_str().expect("it is served");
         (name.clone(), page.to_string())
@@ -248,17 +259,17 @@ fn scripts_and_templates_of_a_lesson_are_saved_and_exported_but_never_served() {
     let names = own.map(|(name, _)| name.trim_start_matches("templates/"));
     assert_eq!(built["withheld"], json!(names[..4]));
 
-    let (_, packed) = ask(&mut studio, &json!({ "do": "pack" }), Files::new());
-    let (_, unpacked) = ask(&mut studio, &json!({ "do": "unpack" }), packed);
+    let (_, packed) = ask(&mut studio, &json!({ "type": "pack" }), Files::new());
+    let (_, unpacked) = ask(&mut studio, &json!({ "type": "unpack" }), packed);
     assert_eq!(unpacked, files);
 
-    let export = json!({ "do": "finish", "makes": "single" });
+    let export = json!({ "type": "export", "format": "single" });
     let (_, exported) = ask(&mut studio, &export, Files::new());
     let page = exported.into_values().next().expect("it is exported");
     assert!(String::from_utf8_lossy(&page).contains("stranger('head')"));
     assert!(served_pages(&mut studio) == plain);
 
-    let remove = json!({ "do": "files", "removed": own.map(|(name, _)| name) });
+    let remove = json!({ "type": "updateFiles", "removed": own.map(|(name, _)| name) });
     ask(&mut studio, &remove, Files::new());
     assert_eq!(build(&mut studio).0["withheld"], json!([]));
 }
@@ -312,7 +323,7 @@ fn styles_words_and_drawings_are_used_but_add_no_markup() {
 
     // Opened as a document, a drawing would run its script.
     for path in ["logo.svg", "content/logo.svg", "../content/logo.svg"] {
-        let question = json!({ "do": "page", "path": path, "query": "" });
+        let question = json!({ "type": "getPage", "path": path, "query": "" });
         let (answer, _) = ask(&mut studio, &question, Files::new());
         assert_eq!(answer["page"], Value::Null);
     }
@@ -352,14 +363,18 @@ fn an_archive_from_a_mac_is_read_as_the_command_reads_it() {
 
     let mut studio = Studio::default();
     let packed = [("x.zip".to_string(), packed)].into();
-    let (_, files) = ask(&mut studio, &json!({ "do": "unpack" }), packed);
-    ask(&mut studio, &json!({ "do": "files", "removed": [] }), files);
+    let (_, files) = ask(&mut studio, &json!({ "type": "unpack" }), packed);
+    ask(
+        &mut studio,
+        &json!({ "type": "updateFiles", "removed": [] }),
+        files,
+    );
     let (built, news) = build(&mut studio);
     assert_eq!(news["mistakes"], "");
     assert_eq!(news["warnings"], "");
     assert_eq!(built["withheld"], json!([]));
 
-    let remove = json!({ "do": "files", "removed": ["content/bru\u{308}cke.svg"] });
+    let remove = json!({ "type": "updateFiles", "removed": ["content/bru\u{308}cke.svg"] });
     ask(&mut studio, &remove, Files::new());
     assert_ne!(build(&mut studio).1["mistakes"], "");
 }
@@ -371,7 +386,7 @@ fn a_table_that_excel_has_saved_as_text_gets_a_hint() {
         "content/slides.txt".to_string(),
         files["content/slides.tsv"].clone(),
     )];
-    let question = json!({ "do": "files", "removed": ["content/slides.tsv"] });
+    let question = json!({ "type": "updateFiles", "removed": ["content/slides.tsv"] });
     ask(&mut studio, &question, renamed.into());
     let (_, news) = build(&mut studio);
     let mistakes = news["mistakes"].as_str().unwrap_or_default();
@@ -388,11 +403,15 @@ fn a_lesson_starts_from_one_that_has_been_loaded() {
         ("lessons/two/protocols/a.protocol", "role a\n"),
     ];
     let lessons = lessons.map(|(name, text)| (name.to_string(), text.into()));
-    let (known, _) = ask(&mut studio, &json!({ "do": "lessons" }), lessons.into());
+    let (known, _) = ask(
+        &mut studio,
+        &json!({ "type": "loadLessons" }),
+        lessons.into(),
+    );
     let expected = json!([{ "name": "paxos", "title": "One" }, { "name": "two", "title": "Two" }]);
     assert_eq!(known["lessons"], expected);
 
-    let new = json!({ "do": "new", "lesson": "two" });
+    let new = json!({ "type": "newDeck", "lesson": "two" });
     let (_, files) = ask(&mut studio, &new, Files::new());
     let names: Vec<&String> = files.keys().collect();
     assert_eq!(names, ["content/deck.toml", "content/protocols/a.protocol"]);

@@ -3,12 +3,8 @@
  * mistakes, and reloads the page when its contents change, keeping the run, scroll position, focus
  * and open panels.
  *
+ * @import { LiveStatus } from "./api.js"
  * @import { Live } from "./edit/types.js"
- */
-
-/**
- * @typedef {{ pages: Record<string, string>, mistakes: string, scene: string | null,
- *   warnings: string }} LiveStatus
  */
 
 const { page = "", build, token = "" } = document.currentScript?.dataset ?? {};

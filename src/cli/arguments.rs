@@ -1,6 +1,5 @@
 //! The command line: its commands and options, and the help for them.
 
-use crate::cli::watch::PORT;
 use crate::deck::settings;
 use crate::scene::link::{self, Linked};
 use crate::scene::record::Stop;
@@ -8,6 +7,9 @@ use clap::builder::{PossibleValue, PossibleValuesParser};
 use clap::{Args, CommandFactory, Parser, Subcommand};
 use std::path::{Component, Path, PathBuf};
 use std::str::FromStr;
+
+/// The first port that a server tries, unless `--port` names another.
+pub const DEFAULT_PORT: u16 = 4680;
 
 /// Turns slide texts, scenes and protocols into self-contained HTML slides.
 #[derive(Debug, Parser)]
@@ -177,7 +179,7 @@ pub struct WatchOptions {
     #[arg(long)]
     pub open: bool,
     /// The port; if it is taken, the next free one
-    #[arg(long, default_value_t = PORT)]
+    #[arg(long, default_value_t = DEFAULT_PORT)]
     pub port: u16,
     /// Check for changes regularly, for file systems that do not report them
     #[arg(long)]

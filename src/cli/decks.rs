@@ -13,9 +13,9 @@ use crate::diagnostic::{Diagnostic, Diagnostics, Source, counted};
 use crate::page::context::Card;
 use crate::page::series::{SOURCES, STUDIO, Series, copied};
 use crate::site::{self, Extras, Folder, Inputs, Site};
-use crate::studio::all_files;
 use crate::table::sheet;
 use crate::words;
+use crate::workspace::deck_files::to_project_files;
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -192,7 +192,7 @@ fn make_one(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
 
     if site.card.change {
         remove_unused(&mut public.content.files);
-        let archive = archive::pack(&archive::folder(&site.title), &all_files(&public))
+        let archive = archive::pack(&archive::folder(&site.title), &to_project_files(&public))
             .map_err(|error| Failure::Machine(error.to_string()))?;
         site.files.insert(SOURCES.to_string(), archive.into());
     }

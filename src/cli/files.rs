@@ -8,6 +8,10 @@ use crate::diagnostic::{Source, grouped};
 use crate::site::content::{TABLES, TRANSLATIONS};
 use crate::site::{Extras, Folder, Inputs};
 use crate::verify::Searches;
+use crate::workspace::deck_files::{
+    FileKind, MAIN_FILES, PROTOCOLS_FOLDER, SEARCH_CACHE_FILE, SETTINGS_FILE, classify_file,
+    is_hidden, is_template, looks_like_table,
+};
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, ErrorKind};
@@ -25,32 +29,14 @@ const BYTES_MAX: usize = image::TOTAL_BYTES_MAX;
 /// The maximum number of files and folders that are visited in search of nested images.
 const NESTED_ENTRIES_MAX: usize = 20_000;
 
-/// The files in the content folder, with their maximum sizes in bytes.
-const FILES: [(&str, u64); 7] = [
-    ("deck.toml", TEXT_BYTES_MAX),
-    ("slides.tsv", LARGE_BYTES_MAX),
-    ("slides.csv", LARGE_BYTES_MAX),
-    ("slides.xlsx", LARGE_BYTES_MAX),
-    ("slides.xlsm", LARGE_BYTES_MAX),
-    ("slides.ods", LARGE_BYTES_MAX),
-    ("scenes.toml", LARGE_BYTES_MAX),
-];
-/// The endings of files that were probably meant to be one of these: other tables, and what an
-/// editor on Windows adds to a name.
-const TABLE_LIKE_EXTENSIONS: [&str; 14] = [
-    "tsv", "csv", "xlsx", "xlsm", "ods", "xls", "xlsb", "xltx", "fods", "ots", "numbers", "gsheet",
-    "tab", "txt",
-];
-/// The extensions of template files.
-const TEMPLATE_ENDINGS: [&str; 4] = ["html", "css", "js", "toml"];
-/// The file in the content folder that stores the results of searches.
-const CHECKS: &str = ".checks";
+/// The maximum depth of a template: eight folders and the file.
+const TEMPLATE_DEPTH_MAX: usize = 9;
 
 /// The options for the deck in `folder`. That may also be the folder that `synod new` has made: it
 /// has the deck in `content`, and maybe templates beside it.
 pub fn options_for(options: &Options, folder: &Path) -> Options {
     let inner = folder.join("content");
-    let is_deck = |folder: &Path| folder.join("deck.toml").is_file();
+    let is_deck = |folder: &Path| folder.join(SETTINGS_FILE).is_file();
 
     let mut options = Options {
         content: folder.to_path_buf(),
@@ -70,7 +56,7 @@ pub fn options_for(options: &Options, folder: &Path) -> Options {
 /// explicitly.
 pub fn read(options: &Options) -> Result<Inputs, Failure> {
     let mut inputs = texts(options)?;
-    let images = read_folder(&options.content, 2, &image::ENDINGS, LARGE_BYTES_MAX)?;
+    let images = read_folder(&options.content, 2, &is_image, LARGE_BYTES_MAX)?;
     let nested = read_nested_images(&options.content, images.values().map(Vec::len).sum());
 
     inputs
@@ -95,7 +81,7 @@ fn read_nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec
 
     let read = |entry: DirEntry| {
         let name = relative_name(folder, entry.path()).ok();
-        let name = name.filter(|name| image::is_image(name))?;
+        let name = name.filter(|name| is_image(name))?;
         let room = image::TOTAL_BYTES_MAX.saturating_sub(n_bytes);
         let max = room.min(image::FILE_BYTES_MAX) as u64;
         entry.metadata().ok().filter(|file| file.len() <= max)?;
@@ -107,12 +93,16 @@ fn read_nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec
     nested.filter_map(read).collect()
 }
 
+fn is_image(path: &str) -> bool {
+    classify_file(path) == Some(FileKind::Image)
+}
+
 /// Reads everything of a deck except its images.
 pub fn texts(options: &Options) -> Result<Inputs, Failure> {
     let (content, templates) = (&options.content, options.templates());
 
     if !disk::is_folder(content)? {
-        let remedy = if Path::new("deck.toml").is_file() {
+        let remedy = if Path::new(SETTINGS_FILE).is_file() {
             "this is the folder with the files of a deck, so go to the one around it: `cd ..`"
         } else {
             "`synod new DIR` makes a deck to start from"
@@ -131,7 +121,12 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
     }
 
     let mut files = BTreeMap::new();
-    for (name, max) in FILES {
+    for name in MAIN_FILES {
+        let max = if name == SETTINGS_FILE {
+            TEXT_BYTES_MAX
+        } else {
+            LARGE_BYTES_MAX
+        };
         files.extend(disk::read(&content.join(name), max)?.map(|bytes| (name.to_string(), bytes)));
     }
     files.extend(
@@ -140,12 +135,13 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
             .map(|name| (name, Vec::new())),
     );
 
-    for (folder, extensions, max) in [
-        ("protocols/", &["protocol"][..], TEXT_BYTES_MAX),
-        (TRANSLATIONS, &TABLES[..], LARGE_BYTES_MAX),
+    for (folder, kind, max) in [
+        (PROTOCOLS_FOLDER, FileKind::Protocol, TEXT_BYTES_MAX),
+        (TRANSLATIONS, FileKind::Translation, LARGE_BYTES_MAX),
     ] {
-        let place = content.join(folder.trim_end_matches('/'));
-        let texts = read_folder(&place, 1, extensions, max)?.into_iter();
+        let is_wanted = |name: &str| classify_file(&format!("{folder}{name}")) == Some(kind);
+        let path = content.join(folder.trim_end_matches('/'));
+        let texts = read_folder(&path, 1, &is_wanted, max)?.into_iter();
         files.extend(texts.map(|(name, text)| (format!("{folder}{name}"), text)));
     }
 
@@ -155,7 +151,7 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
     }
 
     // Without these results, everything is searched again.
-    let checks = disk::read(&content.join(CHECKS), LARGE_BYTES_MAX)?.unwrap_or_default();
+    let checks = disk::read(&content.join(SEARCH_CACHE_FILE), LARGE_BYTES_MAX)?.unwrap_or_default();
 
     let named = |path: &Path| path.to_string_lossy().replace('\\', "/");
     Ok(Inputs {
@@ -165,7 +161,7 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
         },
         templates: Folder {
             name: named(templates),
-            files: read_folder(templates, 9, &TEMPLATE_ENDINGS, TEXT_BYTES_MAX)?,
+            files: read_folder(templates, TEMPLATE_DEPTH_MAX, &is_template, TEXT_BYTES_MAX)?,
         },
         checks: String::from_utf8(checks).unwrap_or_default(),
         extras: Extras::default(),
@@ -188,17 +184,12 @@ fn list_misnamed_files(content: &Path) -> Vec<String> {
     names
 }
 
-fn is_misnamed(content: &Path, name: &str) -> bool {
-    let lower = name.to_lowercase();
-    let extension = lower.rsplit('.').next().unwrap_or_default();
-
+fn is_misnamed(folder: &Path, name: &str) -> bool {
     // Some systems do not distinguish `Slides.csv` from `slides.csv`.
-    let mut known = FILES.iter().map(|(known, _)| *known);
-    let is_read = known.any(|known| known == lower && content.join(known).exists());
-    let has_no_ending = lower == "slides" && content.join(name).is_file();
-    !is_read
-        && (TABLE_LIKE_EXTENSIONS.contains(&extension) || has_no_ending)
-        && !name.starts_with(['.', '~'])
+    let lower = name.to_lowercase();
+    let is_read = MAIN_FILES.contains(&lower.as_str()) && folder.join(&lower).exists();
+    let is_slides_folder = lower == "slides" && !folder.join(name).is_file();
+    looks_like_table(name) && !is_read && !is_slides_folder
 }
 
 /// Whether the protocols and scenes of a deck are on the disk as they are here.
@@ -218,7 +209,7 @@ pub fn is_saved(content: &Path, deck: &Inputs) -> bool {
 /// that the next command searches again.
 pub fn keep(content: &Path, before: &str, checks: &str) {
     if checks != before {
-        let _ = disk::replace(&content.join(CHECKS), checks.as_bytes());
+        let _ = disk::replace(&content.join(SEARCH_CACHE_FILE), checks.as_bytes());
     }
 }
 
@@ -227,7 +218,7 @@ pub fn keep(content: &Path, before: &str, checks: &str) {
 fn read_folder(
     folder: &Path,
     depth: usize,
-    extensions: &[&str],
+    is_wanted: &dyn Fn(&str) -> bool,
     max: u64,
 ) -> Result<BTreeMap<String, Vec<u8>>, Failure> {
     let mut files = BTreeMap::new();
@@ -260,10 +251,8 @@ fn read_folder(
         };
 
         let path = entry.path();
-        let extension = path.extension().unwrap_or_default();
         let is_folder = entry.file_type().is_dir();
-        let mut extensions = extensions.iter();
-        if !is_folder && !extensions.any(|known| extension.eq_ignore_ascii_case(known)) {
+        if !is_folder && !is_wanted(&entry.file_name().to_string_lossy()) {
             continue;
         }
 
@@ -282,8 +271,7 @@ fn read_folder(
 
 /// Hidden files, and packages installed by npm, do not belong to a deck.
 fn is_visible(entry: &DirEntry) -> bool {
-    let name = entry.file_name().to_string_lossy();
-    entry.depth() == 0 || !name.starts_with('.') && name != "node_modules"
+    entry.depth() == 0 || !is_hidden(&entry.file_name().to_string_lossy())
 }
 
 /// The path of a file relative to a folder, as authors write it, with `/` between folders. If two

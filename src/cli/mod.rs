@@ -15,6 +15,7 @@ mod previews;
 mod progress;
 mod record;
 mod recording;
+mod search_thread;
 mod starter;
 mod table;
 mod tell;

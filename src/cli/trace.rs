@@ -1,6 +1,6 @@
 //! Turns the trace of another tool into pages, once or whenever it changes.
 
-use crate::cli::arguments::{Options, WatchOptions};
+use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
 use crate::cli::trace_deck::TraceDeck;
 use crate::cli::watch;
 use crate::cli::{Failure, build, open_page, say, show_mistakes};
@@ -23,7 +23,7 @@ pub fn trace(
     if watches {
         let chosen = WatchOptions {
             open: opens,
-            port: watch::PORT,
+            port: DEFAULT_PORT,
             poll: false,
             notes: false,
         };

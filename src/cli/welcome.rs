@@ -1,20 +1,18 @@
 //! Opens a page for people who have started Synod with a double click: it has the lessons in this
 //! folder, and lets them begin new ones. Each lesson that somebody opens is watched.
 
-use crate::cli::arguments::{Options, WatchOptions};
+use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
 use crate::cli::watch::serve::{generate_token, has_token, reject_foreign_hosts, spawn_server};
-use crate::cli::watch::{PORT, watch_and_notify};
+use crate::cli::watch::watch_and_notify;
 use crate::cli::{Failure, complain, files, open_page, say, starter};
 use crate::site;
-use crate::workspace::starter::Lesson;
+use crate::workspace::starter::{Lesson, LessonChoice, LessonList, LessonSummary};
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::middleware::from_fn;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
-use serde::Deserialize;
-use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::env;
 use std::fs;
@@ -28,20 +26,10 @@ use tokio::sync::oneshot;
 const PAGE: &str = include_str!("../studio/index.html");
 const SCRIPT: &str = include_str!("../../web/bundles/welcome.js");
 
-/// What somebody chooses on the page.
-#[derive(Deserialize)]
-#[serde(rename_all = "lowercase")]
-enum Choice {
-    /// A lesson in this folder.
-    Open(String),
-    /// A new lesson: a copy of one that comes with Synod, or a small one.
-    New(Option<String>),
-}
-
 /// What the main thread waits for.
 enum Event {
     /// A choice, and where to send whether its lesson has opened, or why not.
-    Chosen(Choice, oneshot::Sender<Result<(), String>>),
+    Chosen(LessonChoice, oneshot::Sender<Result<(), String>>),
     /// An interrupt.
     Stop,
 }
@@ -50,8 +38,7 @@ enum Event {
 #[derive(Clone)]
 struct ServerState {
     folder: Arc<Path>,
-    /// The lessons that come with Synod, as JSON.
-    lessons: Value,
+    built_in_lessons: Vec<LessonSummary>,
     /// Whoever knows it has read the page, which no other website can do.
     token: String,
     events: Sender<Event>,
@@ -61,10 +48,9 @@ struct ServerState {
 pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
     let (events, received) = channel();
     let folder = lessons_folder();
-    let lesson = |one: &Lesson| json!({ "name": one.name, "title": one.title() });
     let state = ServerState {
         folder: folder.clone().into(),
-        lessons: lessons.iter().map(lesson).collect(),
+        built_in_lessons: lessons.iter().map(Lesson::summary).collect(),
         token: generate_token()?,
         events: events.clone(),
     };
@@ -79,7 +65,7 @@ pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
         .route("/choose", post(open_lesson))
         .with_state(state)
         .layer(from_fn(reject_foreign_hosts));
-    let port = spawn_server(PORT, router, move || {
+    let port = spawn_server(DEFAULT_PORT, router, move || {
         let _ = events.send(Event::Stop);
     })?;
 
@@ -94,8 +80,8 @@ pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
         let mut addresses = BTreeMap::new();
         while let Ok(Event::Chosen(choice, reply)) = received.recv() {
             let deck = match choice {
-                Choice::Open(name) => Ok(folder.join(name)),
-                Choice::New(name) => create_lesson(&folder, lessons, name.as_deref()),
+                LessonChoice::Open(name) => Ok(folder.join(name)),
+                LessonChoice::New(name) => create_lesson(&folder, lessons, name.as_deref()),
             };
             let opened = deck.and_then(|deck| {
                 if !addresses.contains_key(&deck) {
@@ -163,7 +149,7 @@ fn start_watch<'scope>(
     options.out = deck.join("dist");
     let watch_options = WatchOptions {
         open: false,
-        port: PORT,
+        port: DEFAULT_PORT,
         poll: false,
         notes: false,
     };
@@ -201,7 +187,7 @@ fn text_response(content_type: &str, text: String) -> Response {
 /// The lessons in the folder, and those that come with Synod.
 async fn list_lessons(State(state): State<ServerState>) -> Response {
     let entries = fs::read_dir(&state.folder).into_iter().flatten().flatten();
-    let mut own: Vec<Value> = entries
+    let mut own: Vec<LessonSummary> = entries
         .filter_map(|entry| {
             let options = Options {
                 content: entry.path().join("content"),
@@ -211,12 +197,18 @@ async fn list_lessons(State(state): State<ServerState>) -> Response {
                 verbose: false,
             };
             let title = site::title(&files::texts(&options).ok()?)?;
-            Some(json!({ "name": entry.file_name().to_str()?, "title": title }))
+            let name = entry.file_name().into_string().ok()?;
+            Some(LessonSummary { name, title })
         })
         .collect();
-    own.sort_by_key(|lesson| lesson["name"].to_string());
-    let lists = json!({ "folder": *state.folder, "own": own, "lessons": state.lessons });
-    text_response("application/json", lists.to_string())
+    own.sort_by(|left, right| left.name.cmp(&right.name));
+    let list = LessonList {
+        folder: state.folder.display().to_string(),
+        own,
+        lessons: state.built_in_lessons,
+    };
+    let json = serde_json::to_string(&list).expect("all keys are strings");
+    text_response("application/json", json)
 }
 
 /// Opens the chosen lesson, or responds with the reason why it cannot. Only the page itself knows
@@ -233,10 +225,10 @@ async fn open_lesson(
     let choice = text
         .ok()
         .and_then(|text| serde_json::from_slice(&text).ok());
-    let is_valid = |choice: &Choice| match choice {
+    let is_valid = |choice: &LessonChoice| match choice {
         // A name leads to no other folder.
-        Choice::Open(name) => Path::new(name).file_name() == Some(name.as_ref()),
-        Choice::New(_) => true,
+        LessonChoice::Open(name) => Path::new(name).file_name() == Some(name.as_ref()),
+        LessonChoice::New(_) => true,
     };
     let Some(choice) = choice.filter(is_valid) else {
         return StatusCode::BAD_REQUEST.into_response();

@@ -45,6 +45,7 @@ pub struct Pages<'a> {
     pub(super) printed: Vec<OnceLock<Printed>>,
     /// The CSS of the slides so far. Many slides have the same.
     styles: Mutex<BTreeMap<SlideStyle, Value>>,
+    scene_mode: wire::SceneMode,
 }
 
 /// The parts of a slide's CSS that vary within a deck.
@@ -101,7 +102,13 @@ impl<'a> Pages<'a> {
             series,
             printed: deck.slides.iter().map(|_| OnceLock::new()).collect(),
             styles: Mutex::default(),
+            scene_mode: wire::SceneMode::Playing,
         }
+    }
+
+    /// Sets how the scenes of slides are played.
+    pub fn with_scene_mode(self, scene_mode: wire::SceneMode) -> Pages<'a> {
+        Pages { scene_mode, ..self }
     }
 
     /// Renders the page of the slide at `index`.
@@ -174,7 +181,7 @@ impl<'a> Pages<'a> {
         let style = self.style_of(nth, scenes, sizes, of_picture.unwrap_or_default());
 
         let play = scene.and_then(|scene| scene.play.as_ref());
-        let play = play.map(|play| play_words(play, casts, self.looks));
+        let play = play.map(|play| play_words(play, casts, self.looks, self.scene_mode));
         let json = play.as_ref().map(|play| play.scene.as_str());
 
         SlidePage {
@@ -581,7 +588,12 @@ pub fn length(text: &str) -> usize {
     1 + [25, 40, 70].iter().filter(|most| words > **most).count()
 }
 
-fn play_words(play: &Play, casts: Vec<OtherCast>, looks: &Looks) -> PlayWords {
+fn play_words(
+    play: &Play,
+    casts: Vec<OtherCast>,
+    looks: &Looks,
+    mode: wire::SceneMode,
+) -> PlayWords {
     let story = describe::story(play);
     let judged = play
         .judges()
@@ -618,7 +630,7 @@ fn play_words(play: &Play, casts: Vec<OtherCast>, looks: &Looks) -> PlayWords {
         numbers: numbers(play),
         casts,
         seeds: play.timings.len(),
-        scene: embed::json(&wire::scene(play)),
+        scene: embed::json(&wire::serialize_scene(play, mode)),
     }
 }
 

@@ -14,6 +14,11 @@ use std::collections::BTreeMap;
 /// The file name of the overview.
 const OVERVIEW: &str = "overview.html";
 
+/// Returns whether a page from [`Pages::present`] was rendered with speaker notes.
+pub fn includes_notes(page: &[u8]) -> bool {
+    memchr::memmem::find(page, br#""hasNotes":true"#).is_some()
+}
+
 impl Pages<'_> {
     /// Renders the presenter window, with speaker notes if `has_notes`.
     pub fn present(

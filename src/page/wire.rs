@@ -1,14 +1,13 @@
 //! The JSON from which `web/player/` plays a scene.
 //!
 //! It contains the protocol as [`Program`](crate::protocol::program::Program) serialises it.
-//! `web/player/types.js` describes it, and everything else that [`scene`] adds: the type
+//! `web/player/types.js` describes it, and everything else that [`serialize_scene`] adds: the type
 //! `WireScene`. Empty fields are left out.
 //!
 //! Expressions and statements reach the page as data, which the player evaluates, and not as
 //! JavaScript. So no text in a protocol can make a page do anything that the player does not know,
 //! and Rust does not have to write a second language.
 
-use crate::page::embed;
 use crate::protocol::claim::ClaimKind;
 use crate::protocol::evaluate::{Choice, SENDS_MAX};
 use crate::protocol::program::{ClaimId, Condition, Expr, MessageId, Program};
@@ -24,8 +23,17 @@ use crate::simulation::told::WAIT_MS;
 use crate::story::{RunVerdict, Story, Until};
 use serde_json::{Map, Value, json};
 
-/// The JSON of a scene.
-pub fn scene(play: &Play) -> Value {
+/// The purpose for which a page plays a scene.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SceneMode {
+    /// A reader plays the scene as it is written.
+    Playing,
+    /// An author records a new story: the old one is left out, and every fault is offered.
+    Recording,
+}
+
+/// Serializes a scene for the player.
+pub fn serialize_scene(play: &Play, mode: SceneMode) -> Value {
     let mut fields = fields(play);
     let turned = play
         .turned
@@ -33,6 +41,13 @@ pub fn scene(play: &Play) -> Value {
         .filter_map(|scene| scene.play.as_ref())
         .map(|variant| turned_to(variant, &fields));
     let switches: Vec<Value> = switches(play).into_iter().chain(turned).collect();
+
+    if mode == SceneMode::Recording {
+        for name in ["told", "found", "dare"] {
+            fields.remove(name);
+        }
+        fields.insert("faults".to_string(), faults(play, mode).into());
+    }
 
     fields.insert("switches".to_string(), switches.into());
     fields.retain(|_, value| !value.is_null() && *value != json!([]));
@@ -87,7 +102,7 @@ fn fields(play: &Play) -> Map<String, Value> {
         },
         "arrives": at_once(play),
         "dare": play.findings.dare.as_ref().map(dare),
-        "faults": faults(play),
+        "faults": faults(play, SceneMode::Playing),
         "seeds": seeds.collect::<Vec<_>>(),
         "dead": play.dead,
         "start": clicks(&play.start),
@@ -129,31 +144,6 @@ fn fields(play: &Play) -> Map<String, Value> {
     fields
 }
 
-/// The page of a slide on which everything can happen, and nothing is told: for an author who tells
-/// a story by playing it.
-pub fn untold(page: &str) -> Option<String> {
-    let (before, rest) = page.split_once(SCENE)?;
-    let (scene, after) = rest.split_once("</script>")?;
-    let mut scene: Value = serde_json::from_str(scene).ok()?;
-
-    let fields = scene.as_object_mut()?;
-    for name in ["told", "found", "dare"] {
-        fields.remove(name);
-    }
-    for fault in fields.get_mut("faults")?.as_array_mut()? {
-        fault[OFFERED] = json!(true);
-    }
-    Some(format!(
-        "{before}{SCENE}{}</script>{after}",
-        embed::json(&scene)
-    ))
-}
-
-/// Where a page has the JSON of its scene.
-const SCENE: &str = "<script type=\"application/json\" id=\"scene\">";
-/// The position at which a fault says whether readers may cause it.
-const OFFERED: usize = 3;
-
 /// Whether readers can open a menu for a message, which also says what it carries.
 fn has_menus(play: &Play) -> bool {
     let mut faults = FAULTS.iter().filter(|row| row.target == Target::Message);
@@ -161,7 +151,7 @@ fn has_menus(play: &Play) -> bool {
 }
 
 /// Every fault, and whether readers may cause it.
-fn faults(play: &Play) -> Vec<Value> {
+fn faults(play: &Play, mode: SceneMode) -> Vec<Value> {
     FAULTS
         .iter()
         .map(|row| {
@@ -169,7 +159,7 @@ fn faults(play: &Play) -> Vec<Value> {
                 row.name,
                 row.letter,
                 row.target == Target::Message,
-                play.faults.has(row.fault),
+                mode == SceneMode::Recording || play.faults.has(row.fault),
                 play.words.of(row.name),
                 play.words.of(row.sentence),
             ])

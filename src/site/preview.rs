@@ -1,30 +1,39 @@
-//! Turns a deck that has just been changed into the few slides that its author is looking at, ahead
-//! of the whole build.
+//! Renders single slides of a deck, so that an author sees a change before the whole build is done.
 //!
-//! Most changes are to the table of slides, and most of the time for reading a deck goes into its
-//! scenes. So these are read again only if something else has changed. Nothing is reported here:
-//! the whole build follows, and has the last word.
+//! Most changes are to the table of slides, while most of the time for parsing a deck goes into its
+//! scenes. So these are only parsed again if another file has changed. Errors are not reported
+//! here: the whole build follows, and reports them.
 
 use crate::diagnostic::{Diagnostics, any_mistake};
 use crate::page::built_in::TemplateFiles;
 use crate::page::contents::Contents;
 use crate::page::slide::Pages;
 use crate::page::templates::Templates;
+use crate::page::wire::SceneMode;
 use crate::site::content::{self, Content};
 use crate::site::{Inputs, Progress, by_slide, other_languages};
 use crate::table::translation::Translation;
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
+use std::sync::Arc;
 
-/// What is remembered from one change to the next.
+/// Some slides of a deck, rendered ahead of the whole build.
+pub struct Preview {
+    /// The files from which they were rendered.
+    pub inputs: Arc<Inputs>,
+    /// The pages, by path.
+    pub pages: BTreeMap<String, Contents>,
+}
+
+/// The parsed deck, which is reused from one change to the next.
 #[derive(Default)]
-pub struct PreviewCache(Option<ParsedDeck>);
+pub struct PreviewCache(Option<PreviewDeck>);
 
-/// A deck that had no mistakes, ready for other slides.
-struct ParsedDeck {
+/// A deck without errors, in one language.
+struct PreviewDeck {
     inputs: Inputs,
     translation: Option<Translation>,
-    /// The language of the deck itself.
+    /// The language of the original, even if this is a translation.
     deck_language: String,
     files: TemplateFiles,
     content: Content,
@@ -32,8 +41,8 @@ struct ParsedDeck {
 }
 
 impl PreviewCache {
-    /// The slides with these paths, as far as they are in the same language as the first one. None
-    /// of them if there is a mistake.
+    /// Renders those slides at `paths` that are in the same language as the first. Returns none if
+    /// the deck has errors.
     pub fn render_slides(
         &mut self,
         inputs: &Inputs,
@@ -44,20 +53,28 @@ impl PreviewCache {
             Some(parsed) if parsed.differs_only_in_slides(inputs, language) => {
                 parsed.reparse_slides(inputs)
             }
-            _ => ParsedDeck::parse(inputs, language),
+            _ => PreviewDeck::parse(inputs, language),
         };
 
         let slides = self
             .0
             .as_ref()
-            .and_then(|parsed| parsed.render_slides(paths));
+            .and_then(|parsed| parsed.render_slides(paths, SceneMode::Playing));
         slides.unwrap_or_default()
     }
 }
 
-impl ParsedDeck {
-    /// Reads a whole deck.
-    fn parse(inputs: &Inputs, language: Option<&str>) -> Option<ParsedDeck> {
+/// Renders the slide at `path` for an author who records a story on it. Returns `None` if there is
+/// no such slide, or if the deck has errors.
+pub fn render_for_recording(inputs: &Inputs, path: &str) -> Option<Contents> {
+    let parsed = PreviewDeck::parse(inputs, split_language(path).0)?;
+    let mut slides = parsed.render_slides(&[path.to_string()], SceneMode::Recording)?;
+    slides.remove(path)
+}
+
+impl PreviewDeck {
+    /// Parses a whole deck, translated into `language` if given. Returns `None` if it has errors.
+    fn parse(inputs: &Inputs, language: Option<&str>) -> Option<PreviewDeck> {
         let mut diagnostics = Diagnostics::new();
         let translation = match language {
             Some(tag) => Some(content::translation(
@@ -80,7 +97,7 @@ impl ParsedDeck {
         );
         let templates = Templates::new(&files, &settings.theme, &content.words, &mut diagnostics);
 
-        (!any_mistake(&diagnostics)).then(|| ParsedDeck {
+        (!any_mistake(&diagnostics)).then(|| PreviewDeck {
             inputs: inputs.clone(),
             translation,
             deck_language: settings.language,
@@ -90,7 +107,7 @@ impl ParsedDeck {
         })
     }
 
-    /// Whether only the table of slides is different in a deck.
+    /// Returns whether `inputs` only need their table of slides to be parsed again.
     fn differs_only_in_slides(&self, inputs: &Inputs, language: Option<&str>) -> bool {
         let table = content::table_file(&inputs.content, "slides");
         let [before, now] = [&self.inputs, inputs].map(|inputs| {
@@ -104,10 +121,10 @@ impl ParsedDeck {
             && self.inputs.checks == inputs.checks
     }
 
-    /// The same with the slides of this deck.
-    fn reparse_slides(mut self, inputs: &Inputs) -> Option<ParsedDeck> {
+    /// Replaces the slides with those of `inputs`. Returns `None` if they have errors.
+    fn reparse_slides(mut self, inputs: &Inputs) -> Option<PreviewDeck> {
         let mut diagnostics = Diagnostics::new();
-        // A translation notes what it is asked for, so ours would grow with every change.
+        // A translation records every lookup, so reusing ours would make it grow with every change.
         let translation = self
             .language()
             .and_then(|tag| content::translation(&inputs.content, tag, &mut diagnostics));
@@ -123,7 +140,11 @@ impl ParsedDeck {
         (!any_mistake(&diagnostics)).then_some(self)
     }
 
-    fn render_slides(&self, paths: &[String]) -> Option<BTreeMap<String, Contents>> {
+    fn render_slides(
+        &self,
+        paths: &[String],
+        mode: SceneMode,
+    ) -> Option<BTreeMap<String, Contents>> {
         let Content { deck, looks, .. } = &self.content;
         let deck = deck.as_ref()?;
         let scenes = by_slide(deck, &self.content.scenes);
@@ -132,7 +153,8 @@ impl ParsedDeck {
         let languages =
             other_languages(&self.inputs, translation, &self.deck_language, &self.files);
         let series = self.inputs.series.as_ref();
-        let pages = Pages::new(deck, looks, &self.templates, series, languages);
+        let pages =
+            Pages::new(deck, looks, &self.templates, series, languages).with_scene_mode(mode);
 
         let rendered = paths.iter().filter_map(|path| {
             let (language, name) = split_language(path);
@@ -145,7 +167,7 @@ impl ParsedDeck {
         Some(rendered.collect())
     }
 
-    /// The language of its translation.
+    /// Returns the language of the translation, or `None` for the original.
     fn language(&self) -> Option<&str> {
         self.translation
             .as_ref()
@@ -153,7 +175,7 @@ impl ParsedDeck {
     }
 }
 
-/// The language of a page, if it is translated, and its name.
+/// Splits the path of a page into its language, if it is translated, and its file name.
 fn split_language(path: &str) -> (Option<&str>, &str) {
     match path.split_once('/') {
         Some((language, name)) => (Some(language), name),

@@ -1,514 +1,330 @@
-//! Keeps a deck that somebody writes where there is no disk, such as in a web page. Its files come
-//! in, and its pages and whatever has changed in the files go out.
+//! Hosts a [`Workspace`] in a web page, where there is no disk and no thread. Files come in with
+//! requests, and the page saves those that go out with responses.
 //!
-//! Questions and answers are JSON, with files beside it. `web/studio/types.js` describes them.
+//! The page runs a search job or an export in a second worker with a [`Studio`] of its own, because
+//! terminating a worker is the only way to interrupt WebAssembly.
 //!
 //! **Invariant:** the pages that the studio shows contain no script or markup from the deck's own
 //! templates. They share its origin, and with it the storage of all lessons, and any deck may come
-//! from a stranger.
+//! from a stranger. Such templates never enter the workspace.
+
+pub mod api;
+mod import;
 
 use crate::archive::{self, Files};
-use crate::deck::{image, photo};
-use crate::diagnostic::{Diagnostics, report};
-use crate::site::content::{TABLES, TRANSLATIONS};
-use crate::site::{self, Extras, Inputs, OnBuild, Progress};
+use crate::deck::photo;
+use crate::diagnostic::{Diagnostics, Severity};
+use crate::site::{self, Extras, Inputs, Progress};
+use crate::studio::api::{ExportFormat, StudioEvent, StudioRequest, StudioResponse};
 use crate::verify::Searches;
-use crate::verify::cache::ResultCache;
+use crate::verify::session::News;
 use crate::workspace::Workspace;
 use crate::workspace::api::FileChange;
+use crate::workspace::deck_files::{
+    CONTENT_FOLDER, FileKind, SEARCH_CACHE_FILE, TEMPLATES_FOLDER, classify_file, is_template,
+    to_project_files,
+};
 use crate::workspace::live::LiveDeck;
+use crate::workspace::rebuild::{Build, SearchJob};
 use crate::workspace::starter::{self, Lesson};
-use anstream::adapter::strip_str;
-use serde::Deserialize;
-use serde_json::{Value, json};
-use std::hash::{DefaultHasher, Hash, Hasher};
+use std::ops::ControlFlow;
+use std::sync::Arc;
 
-/// The folder of the deck in the folder that its author sees.
-const CONTENT: &str = "content/";
-/// The folder of templates beside it.
-const TEMPLATES: &str = "templates/";
-/// The file with the results of searches.
-const CHECKS: &str = ".checks";
+/// The token that makes pages editable. It is no secret: only our own scripts run on them.
+const TOKEN: &str = "here";
 
-/// What a page asks for.
-#[derive(Deserialize)]
-#[serde(tag = "do", rename_all = "lowercase")]
-enum Request {
-    /// To remember the lessons in these files. Decks can start from them, and slides can come from
-    /// there.
-    Lessons,
-    /// The files of a new deck.
-    New { lesson: Option<String> },
-    /// To forget the deck.
-    Close,
-    /// To take these files into the deck, and to forget the `removed` ones.
-    Files { removed: Vec<String> },
-    /// The pages, without waiting for searches.
-    Build,
-    /// A page.
-    Page { path: String, query: String },
-    /// What somebody asks who edits on a page.
-    Edit { question: Value },
-    /// All searches, and the deck as a file.
-    Finish { makes: Option<Makes> },
-    /// To remember the results of searches.
-    Learn {
-        found: String,
-        mistakes: String,
-        scene: Option<String>,
-    },
-    /// All files of the deck, and what searches have found.
-    Copy,
-    /// An archive of all its files.
-    Pack,
-    /// The files of the deck in an archive, and the names of the others.
-    Unpack,
-}
-
-/// What a finished deck can be.
-#[derive(Clone, Copy, Deserialize)]
-#[serde(rename_all = "lowercase")]
-enum Makes {
-    /// An archive of pages to give away.
-    Zip,
-    /// All slides in one document.
-    Single,
-}
-
-/// An answer, and the files that belong to it.
-pub type Answer = (Value, Files);
-
-/// A deck that somebody writes.
+/// The deck that is open in the studio.
 pub struct Studio {
-    lessons: &'static [Lesson],
+    lessons: Vec<Lesson>,
     /// The deck as its pages show it: its templates are only styles and words.
-    deck: Inputs,
+    workspace: Workspace,
     /// The other files in its folder of templates. Only saved copies and exports get them.
     withheld: Files,
-    workspace: Workspace,
-    /// The results of all searches, also of those that have found mistakes.
-    found: ResultCache,
-    /// What was searched last, the mistakes that came out, and a scene that shows one of them.
-    broken: (String, String, Option<String>),
-    live: LiveDeck,
+    live_deck: LiveDeck,
 }
 
 impl Default for Studio {
-    /// No deck yet.
     fn default() -> Studio {
-        Studio {
-            lessons: &[],
-            deck: no_deck(),
-            withheld: Files::new(),
-            workspace: Workspace::new(&[]),
-            found: ResultCache::default(),
-            broken: Default::default(),
-            live: LiveDeck::default(),
-        }
+        Studio::new(Vec::new())
     }
 }
 
 impl Studio {
-    /// Answers a question. Calls `on_progress` while searches run, which can stop them.
-    pub fn answer(
+    fn new(lessons: Vec<Lesson>) -> Studio {
+        let mut workspace = Workspace::new(&lessons);
+        workspace.update_inputs(|inputs| {
+            inputs.extras.advice = true;
+            inputs.content.name = CONTENT_FOLDER.trim_end_matches('/').to_string();
+            inputs.templates.name = TEMPLATES_FOLDER.trim_end_matches('/').to_string();
+        });
+        Studio {
+            lessons,
+            workspace,
+            withheld: Files::new(),
+            live_deck: LiveDeck::default(),
+        }
+    }
+
+    /// Handles a request with its attached files. Returns the response with its attached files.
+    pub fn handle_request(
         &mut self,
-        question: &[u8],
+        request: StudioRequest,
         files: Files,
-        on_progress: &mut OnBuild<'_>,
-    ) -> Answer {
-        let request = match serde_json::from_slice(question) {
-            Ok(request) => request,
-            Err(error) => return cannot(&error.to_string()),
+        on_event: &mut dyn FnMut(StudioEvent),
+    ) -> (StudioResponse, Files) {
+        let on_progress = &mut |progress: Progress<'_>| {
+            if let Progress::Searches(News::Search { of, states, .. }) = progress {
+                let subject = of.to_string();
+                on_event(StudioEvent::Progress { subject, states });
+            }
+            ControlFlow::Continue(())
         };
 
-        match request {
-            Request::Lessons => {
-                // They stay until the program ends.
-                self.lessons = starter::loaded(Box::leak(Box::new(files))).leak();
-                self.workspace = Workspace::new(self.lessons);
-                let lesson = |one: &Lesson| json!({ "name": one.name, "title": one.title() });
-                let lessons: Vec<Value> = self.lessons.iter().map(lesson).collect();
-                (json!({ "lessons": lessons }), Files::new())
+        let response = match request {
+            StudioRequest::LoadLessons => self.load_lessons(files),
+            StudioRequest::Close => {
+                *self = Studio::new(std::mem::take(&mut self.lessons));
+                StudioResponse::Done
+            }
+            StudioRequest::UpdateFiles { removed } => {
+                self.update_files(files, &removed);
+                StudioResponse::Done
+            }
+            StudioRequest::GetPage { path, query } => {
+                let query = query.trim_start_matches('?');
+                let page = self.live_deck.render_page(&path, Some(query), TOKEN);
+                StudioResponse::GetPage { page }
+            }
+            StudioRequest::RunSearchJob { job: id } => {
+                let inputs = Arc::new(self.workspace.inputs().clone());
+                let outcome = SearchJob { id, inputs }.run(on_progress);
+                StudioResponse::RunSearchJob { outcome }
+            }
+            StudioRequest::FinishSearchJob { outcome } => {
+                self.workspace.finish_search(outcome);
+                StudioResponse::Done
             }
 
-            Request::New { lesson } => {
-                let files = starter::files(
-                    lesson.and_then(|name| self.lessons.iter().find(|one| one.name == name)),
-                )
-                .into_iter()
-                .map(|(name, bytes)| (format!("{CONTENT}{name}"), bytes));
-                (json!({}), files.collect())
+            StudioRequest::NewDeck { lesson } => return self.create_deck(lesson.as_deref()),
+            StudioRequest::Build => return self.rebuild(),
+            StudioRequest::Edit { body } => return self.handle_editor_request(&body),
+            StudioRequest::GetSearchJob => return self.serialize_search_job(),
+            StudioRequest::GetFiles => {
+                let inputs = self.workspace.inputs_with_cached_results();
+                return (StudioResponse::Done, self.all_project_files(&inputs));
             }
-
-            Request::Close => {
-                let lessons = self.lessons;
-                *self = Studio::default();
-                (self.lessons, self.workspace) = (lessons, Workspace::new(lessons));
-                (json!({}), Files::new())
+            StudioRequest::Export { format } => {
+                return respond_with_file(self.export_deck(format, on_progress));
             }
-
-            Request::Files { removed } => {
-                self.take(files, &removed);
-                (json!({}), Files::new())
-            }
-            Request::Build => self.build(on_progress),
-
-            Request::Page { path, query } => {
-                let page = self.live.page(&path, query.strip_prefix('?'), TOKEN);
-                (json!({ "page": page }), Files::new())
-            }
-
-            Request::Edit { question } => self.edit(&question),
-            Request::Finish { makes } => self.finish(makes, on_progress),
-
-            Request::Learn {
-                found,
-                mistakes,
-                scene,
-            } => {
-                self.broken = (searched(&self.deck), mistakes, scene);
-                self.found.facts.extend(ResultCache::read(&found).facts);
-                (json!({}), Files::new())
-            }
-
-            Request::Copy => (json!({ "found": self.found.write() }), self.files()),
-
-            Request::Pack => {
-                let folder = archive::folder(&site::title(&self.deck).unwrap_or_default());
-                match archive::pack(&folder, &self.files()) {
-                    Ok(bytes) => (json!({}), [(format!("{folder}.zip"), bytes)].into()),
-                    Err(error) => cannot(&error.to_string()),
-                }
-            }
-
-            Request::Unpack => {
-                let bytes = files.into_values().next().unwrap_or_default();
-                match archive::unpack(&bytes) {
-                    Ok(files) => deck_folder(files),
-                    Err(error) => cannot(&error.to_string()),
-                }
-            }
-        }
-    }
-
-    /// Takes over what has changed in the folder of the deck.
-    fn take(&mut self, files: Files, removed: &[String]) {
-        let Inputs {
-            content,
-            templates,
-            checks,
-            ..
-        } = &mut self.deck;
-
-        for name in removed.iter().map(|name| photo::composed(name)) {
-            if let Some(name) = name.strip_prefix(TEMPLATES) {
-                templates.files.remove(name);
-                self.withheld.remove(name);
-            } else if let Some(name) = name.strip_prefix(CONTENT) {
-                content.files.remove(name);
-            }
-        }
-
-        for (name, bytes) in files {
-            // A Mac stores `ö` as two characters, and authors type it as one.
-            let name = photo::composed(&name);
-            if let Some(name) = name.strip_prefix(TEMPLATES) {
-                if is_style_or_words(name) {
-                    templates.files.insert(name.to_string(), bytes);
-                } else {
-                    self.withheld.insert(name.to_string(), bytes);
-                }
-            } else if let Some(name) = name.strip_prefix(CONTENT) {
-                if name == CHECKS {
-                    *checks = String::from_utf8(bytes).unwrap_or_default();
-                } else if is_part(name) {
-                    content.files.insert(name.to_string(), bytes);
-                }
-            }
-        }
-    }
-
-    /// All files of the deck, including the withheld ones.
-    fn files(&self) -> Files {
-        let mut deck = self.deck.clone();
-        deck.templates.files.extend(self.withheld.clone());
-        all_files(&deck)
-    }
-
-    /// The withheld files that the command would read as templates.
-    fn withheld_templates(&self) -> impl Iterator<Item = (&String, &Vec<u8>)> {
-        let endings = ["html", "css", "js", "toml"];
-        let files = self.withheld.iter();
-        files.filter(move |(name, _)| !is_hidden(name) && has_ending(name, &endings))
-    }
-
-    /// What earlier searches have found.
-    fn known(&self) -> String {
-        let mut known = ResultCache::read(&self.deck.checks);
-        known.facts.extend(self.found.facts.clone());
-        known.write()
-    }
-
-    /// Builds the pages. Searches without a result are left for [`Request::Finish`].
-    fn build(&mut self, on_progress: &mut OnBuild<'_>) -> Answer {
-        let inputs = Inputs {
-            checks: self.known(),
-            searches: Searches::Later,
-            ..self.deck.clone()
+            StudioRequest::Pack => return respond_with_file(self.pack_project()),
+            StudioRequest::Unpack => return unpack_project(files),
         };
+        (response, Files::new())
+    }
 
-        let mut unsearched = 0;
-        let mut diagnostics = Diagnostics::new();
-        let mut count = |progress: Progress<'_>| {
-            if let Progress::Searched { left, .. } = progress {
-                unsearched = left.max(unsearched);
+    fn load_lessons(&mut self, files: Files) -> StudioResponse {
+        // A `Lesson` borrows its files for `'static`, because the native program embeds them. A
+        // worker loads them once.
+        self.lessons = starter::lessons_from_files(Box::leak(Box::new(files)));
+        self.workspace.set_lessons(&self.lessons);
+        let lessons = self.lessons.iter().map(Lesson::summary).collect();
+        StudioResponse::LoadLessons { lessons }
+    }
+
+    fn create_deck(&self, lesson_name: Option<&str>) -> (StudioResponse, Files) {
+        let lesson = self.lessons.iter().find(|it| Some(it.name) == lesson_name);
+        let files = starter::files(lesson).into_iter();
+        let files = files.map(|(name, bytes)| (format!("{CONTENT_FOLDER}{name}"), bytes));
+        (StudioResponse::Done, files.collect())
+    }
+
+    /// Applies the changes in a project to the workspace, except for withheld templates.
+    fn update_files(&mut self, files: Files, removed: &[String]) {
+        let removed = removed.iter().map(|path| (path.clone(), None));
+        let changed = files.into_iter().map(|(path, bytes)| (path, Some(bytes)));
+
+        self.workspace.update_inputs(|inputs| {
+            for (path, bytes) in removed.chain(changed) {
+                // A Mac stores `ö` as two characters, and authors type it as one.
+                let path = photo::composed(&path);
+                if let Some(name) = path.strip_prefix(TEMPLATES_FOLDER) {
+                    if is_style_or_words(name) {
+                        set_file(&mut inputs.templates.files, name, bytes);
+                    } else {
+                        set_file(&mut self.withheld, name, bytes);
+                    }
+                } else if let Some(name) = path.strip_prefix(CONTENT_FOLDER) {
+                    match (classify_file(name), bytes) {
+                        (Some(FileKind::SearchCache), Some(bytes)) => {
+                            inputs.checks = String::from_utf8(bytes).unwrap_or_default();
+                        }
+                        (None, Some(_)) => {}
+                        (_, bytes) => set_file(&mut inputs.content.files, name, bytes),
+                    }
+                }
             }
-            on_progress(progress)
-        };
-        let site = site::build(&inputs, &mut count, &mut diagnostics);
+        });
+    }
+
+    fn rebuild(&mut self) -> (StudioResponse, Files) {
+        let build = self.workspace.rebuild();
+        if let Some(site) = &build.site {
+            let live_deck = &self.live_deck;
+            self.live_deck = live_deck.with_site(site, &build.inputs, &build.diagnostics);
+        }
+        // Only the second worker has the build in which a search failed. Here, its errors come with
+        // a build that skipped that search.
+        if let Some(errors) = build.error_report().or(build.previous_errors) {
+            self.live_deck = self.live_deck.with_errors(errors);
+        }
 
         let mut files = Files::new();
-        self.live = match &site {
-            None => {
-                let scene = shown(&diagnostics);
-                self.live.mistaken(&report::render(&diagnostics), scene)
-            }
-            Some(site) => {
-                if unsearched == 0 && site.checks != self.deck.checks {
-                    self.deck.checks.clone_from(&site.checks);
-                    let name = format!("{CONTENT}{CHECKS}");
-                    files.insert(name, site.checks.clone().into_bytes());
-                }
-                self.live.next(site, &diagnostics)
-            }
-        };
-
-        // Only a search knows which run breaks a claim.
-        let (subject, mistakes, scene) = &self.broken;
-        let is_broken = !mistakes.is_empty() && *subject == searched(&self.deck);
-        if site.is_some() && is_broken {
-            self.live = self.live.mistaken(mistakes, scene.clone());
+        if let Some(cache) = build.new_search_cache {
+            let path = format!("{CONTENT_FOLDER}{SEARCH_CACHE_FILE}");
+            files.insert(path, cache.clone().into_bytes());
+            self.workspace.update_inputs(|inputs| inputs.checks = cache);
         }
 
-        let withheld: Vec<&String> = self.withheld_templates().map(|(name, _)| name).collect();
-        let answer = json!({
-            "news": self.live.news(),
-            "withheld": withheld,
-            "title": site::title(&self.deck),
-            "unsearched": unsearched,
-            "searched": searched(&self.deck),
-        });
-        (answer, files)
+        let response = StudioResponse::Build {
+            status: self.live_deck.status(),
+            title: site::title(self.workspace.inputs()),
+            withheld: self.withheld_templates().into_keys().collect(),
+            job: self.workspace.search_job().map(|job| job.id),
+        };
+        (response, files)
     }
 
-    /// Answers a page on which somebody edits. The changed files are still to be saved.
-    fn edit(&mut self, question: &Value) -> Answer {
-        let mut written: Vec<FileChange> = Vec::new();
-        let write = &mut |files: &[FileChange]| {
-            written = files.to_vec();
+    /// Handles a request from the editor. The page saves the changed files afterwards, and reloads
+    /// the deck if that fails.
+    fn handle_editor_request(&mut self, body: &str) -> (StudioResponse, Files) {
+        let (mut files, mut removed) = (Files::new(), Vec::new());
+        let collect_changes = &mut |changes: &[FileChange]| {
+            for FileChange { name, after, .. } in changes {
+                let path = format!("{CONTENT_FOLDER}{name}");
+                match after {
+                    Some(bytes) => drop(files.insert(path, bytes.clone())),
+                    None => removed.push(path),
+                }
+            }
             Ok(())
         };
-        let question = question.to_string();
-        self.workspace.set_inputs(self.deck.clone());
-        let (answer, _) = self.workspace.handle_request(question.as_bytes(), write);
 
-        let (mut files, mut removed) = (Files::new(), Vec::new());
-        for FileChange { name, after, .. } in written {
-            let path = format!("{CONTENT}{name}");
-            match after {
-                Some(bytes) => {
-                    files.insert(path, bytes.clone());
-                    self.deck.content.files.insert(name, bytes);
-                }
-                None => {
-                    removed.push(path);
-                    self.deck.content.files.remove(&name);
-                }
-            }
-        }
-        (json!({ "answer": answer, "removed": removed }), files)
+        let workspace = &mut self.workspace;
+        let (response, _) = workspace.handle_request(body.as_bytes(), collect_changes);
+        let body = serde_json::to_string(&response).expect("all keys are strings");
+        (StudioResponse::Edit { body, removed }, files)
     }
 
-    /// Builds the deck as `synod` does, with all its searches. Returns their results, and what was
-    /// to be made.
-    fn finish(&mut self, makes: Option<Makes>, on_progress: &mut OnBuild<'_>) -> Answer {
-        let extras = Extras {
-            single: matches!(makes, Some(Makes::Single)),
+    fn serialize_search_job(&self) -> (StudioResponse, Files) {
+        let job = self.workspace.search_job();
+        let files = job.map(|job| to_project_files(&job.inputs));
+        let job = job.map(|job| job.id);
+        let response = StudioResponse::GetSearchJob { job };
+        (response, files.unwrap_or_default())
+    }
+
+    /// Builds the deck exactly as the command line does. Returns the name and bytes of the result.
+    fn export_deck(
+        &self,
+        format: ExportFormat,
+        on_progress: &mut site::OnBuild<'_>,
+    ) -> Result<(String, Vec<u8>), String> {
+        let mut inputs = Arc::unwrap_or_clone(self.workspace.inputs_with_cached_results());
+        inputs.searches = Searches::Now;
+        inputs.extras = Extras {
+            single: format == ExportFormat::Single,
             ..Extras::default()
-        };
-        let mut inputs = Inputs {
-            checks: self.known(),
-            searches: Searches::Now,
-            extras,
-            ..self.deck.clone()
         };
         // An export is only downloaded, never shown.
-        if makes.is_some() {
-            let withheld = self.withheld_templates();
-            let withheld = withheld.map(|(name, bytes)| (name.clone(), bytes.clone()));
-            inputs.templates.files.extend(withheld);
-        }
+        inputs.templates.files.extend(self.withheld_templates());
 
-        let mut results = ResultCache::default();
-        let mut collect = |progress: Progress<'_>| {
-            if let Progress::Searched { found, .. } = progress {
-                results.facts.extend(found.facts.clone());
+        let (build, _) = Build::run(Arc::new(inputs), on_progress);
+        let site = build.site;
+        let site = site.ok_or_else(|| describe_export_failure(&build.diagnostics))?;
+        let folder = archive::folder(&site.title);
+        match format {
+            ExportFormat::Zip => archive::zip(&folder, &site.title, site.all_bytes())
+                .map(|bytes| (format!("{folder}.zip"), bytes))
+                .map_err(|error| error.to_string()),
+            ExportFormat::Single => {
+                let page = site.files["deck.html"].bytes().into_owned();
+                Ok((format!("{folder}.html"), page))
             }
-            on_progress(progress)
-        };
-
-        let mut diagnostics = Diagnostics::new();
-        let site = site::build(&inputs, &mut collect, &mut diagnostics);
-
-        let mistakes = match &site {
-            Some(_) => String::new(),
-            None => strip_str(&report::render(&diagnostics)).to_string(),
-        };
-
-        let mut files = Files::new();
-        if let (Some(makes), Some(mut site)) = (makes, site) {
-            let folder = archive::folder(&site.title);
-            let made = match makes {
-                Makes::Zip => {
-                    let bytes = archive::zip(&folder, &site.title, site.all_bytes());
-                    bytes.ok().map(|bytes| (format!("{folder}.zip"), bytes))
-                }
-                Makes::Single => {
-                    let page = site.files.remove("deck.html");
-                    page.map(|page| (format!("{folder}.html"), page.bytes().into_owned()))
-                }
-            };
-            files.extend(made);
         }
-
-        let answer = json!({
-            "found": results.write(), "mistakes": mistakes, "scene": shown(&diagnostics),
-        });
-        (answer, files)
     }
-}
 
-/// The token of pages that can be edited. It is no secret: only our own scripts run on them.
-const TOKEN: &str = "here";
+    /// Returns the name and bytes of an archive with all files of the deck.
+    fn pack_project(&self) -> Result<(String, Vec<u8>), String> {
+        let inputs = self.workspace.inputs();
+        let folder = archive::folder(&site::title(inputs).unwrap_or_default());
+        archive::pack(&folder, &self.all_project_files(inputs))
+            .map(|bytes| (format!("{folder}.zip"), bytes))
+            .map_err(|error| error.to_string())
+    }
 
-fn no_deck() -> Inputs {
-    let mut deck = Inputs {
-        extras: Extras {
-            advice: true,
-            ..Extras::default()
-        },
-        ..Inputs::default()
-    };
-    deck.content.name = CONTENT.trim_end_matches('/').to_string();
-    deck.templates.name = TEMPLATES.trim_end_matches('/').to_string();
-    deck
-}
-
-/// All files of a deck, in a folder as `synod new` makes it.
-pub fn all_files(deck: &Inputs) -> Files {
-    let in_folder = |folder: &'static str, files: &Files| {
+    /// Returns the files of `inputs` and the withheld ones, by their paths in a project.
+    fn all_project_files(&self, inputs: &Inputs) -> Files {
+        let mut files = to_project_files(inputs);
+        for (name, bytes) in &self.withheld {
+            files.insert(format!("{TEMPLATES_FOLDER}{name}"), bytes.clone());
+        }
         files
-            .clone()
-            .into_iter()
-            .map(move |(name, bytes)| (format!("{folder}{name}"), bytes))
+    }
+
+    /// Returns the withheld files that the command line would read as templates.
+    fn withheld_templates(&self) -> Files {
+        let mut files = self.withheld.clone();
+        files.retain(|name, _| is_template(name));
+        files
+    }
+}
+
+/// Inserts a file, or removes it if there are no `bytes`.
+fn set_file(files: &mut Files, name: &str, bytes: Option<Vec<u8>>) {
+    match bytes {
+        Some(bytes) => files.insert(name.to_string(), bytes),
+        None => files.remove(name),
     };
-    let mut files: Files = in_folder(CONTENT, &deck.content.files).collect();
-    files.extend(in_folder(TEMPLATES, &deck.templates.files));
-    if !deck.checks.is_empty() {
-        let checks = deck.checks.clone().into_bytes();
-        files.insert(format!("{CONTENT}{CHECKS}"), checks);
-    }
-    files
 }
 
-/// The first scene that shows a mistake.
-fn shown(diagnostics: &Diagnostics) -> Option<String> {
-    diagnostics.iter().find_map(|one| one.scene.clone())
-}
-
-fn cannot(why: &str) -> Answer {
-    (json!({ "cannot": why }), Files::new())
-}
-
-/// Whether a file in the folder of a deck belongs to it.
-fn is_part(name: &str) -> bool {
-    let is_in = |endings: &[&str]| !is_hidden(name) && has_ending(name, endings);
-    if name.starts_with(TRANSLATIONS) {
-        return is_in(&TABLES);
-    }
-    match name.matches('/').count() {
-        // Excel saves a table with tabs as `slides.txt`, which gets a hint.
-        0 => is_in(&["toml", "txt"]) || is_in(&TABLES) || is_in(&image::ENDINGS),
-        1 => is_in(&["protocol"]) || is_in(&image::ENDINGS),
-        depth => depth <= image::DEPTH_MAX && is_in(&image::ENDINGS),
-    }
-}
-
-/// Whether a template is data that pages escape, so that it cannot add a script to them.
+/// Returns whether a template is data that pages escape, so that it cannot add a script to them.
 fn is_style_or_words(name: &str) -> bool {
     let is_words = name.starts_with("words/") && name.ends_with(".toml");
-    !is_hidden(name) && (is_words || name.ends_with(".css"))
+    is_template(name) && (is_words || name.ends_with(".css"))
 }
 
-/// Whether the command skips this path. An archive from a Mac has a `._NAME` for many files.
-fn is_hidden(name: &str) -> bool {
-    let mut parts = name.split('/');
-    parts.any(|part| part.starts_with('.') || part == "node_modules")
-}
-
-fn has_ending(name: &str, endings: &[&str]) -> bool {
-    let ending = name.rsplit('.').next().unwrap_or_default();
-    endings.contains(&ending.to_lowercase().as_str())
-}
-
-/// The deck in the files of an archive, laid out as by `synod new`, and the names of the others.
-fn deck_folder(files: Files) -> Answer {
-    let is_settings = |name: &&String| name.rsplit('/').next() == Some("deck.toml");
-    let settings = files.keys().filter(is_settings);
-    let first = settings.min_by_key(|name| name.len());
-    let Some(place) = first.map(|name| name.trim_end_matches("deck.toml").to_string()) else {
-        return (json!({}), Files::new());
-    };
-    let (root, prefix) = match place.strip_suffix(CONTENT) {
-        Some(root) => (root, ""),
-        None => (place.as_str(), CONTENT),
-    };
-
-    let is_kept = |path: &String| match path.strip_prefix(CONTENT) {
-        Some(name) => name == CHECKS || is_part(name),
-        None => path.starts_with(TEMPLATES),
-    };
-    let (mut kept, mut omitted) = (Files::new(), Vec::new());
-    for (name, bytes) in files {
-        let inner = name.strip_prefix(root);
-        match inner.map(|name| format!("{prefix}{name}")).filter(is_kept) {
-            Some(path) => drop(kept.insert(path, bytes)),
-            None => omitted.extend(omitted_name(inner.unwrap_or(&name))),
+fn unpack_project(attachments: Files) -> (StudioResponse, Files) {
+    let bytes = attachments.into_values().next().unwrap_or_default();
+    match archive::unpack(&bytes) {
+        Ok(files) => {
+            let (project, omitted) = import::extract_project(files);
+            (StudioResponse::Unpack { omitted }, project)
         }
+        Err(error) => respond_with_file(Err(error.to_string())),
     }
-    omitted.dedup();
-    (json!({ "omitted": omitted }), kept)
 }
 
-/// How to report a file that is left out, unless it is generated. A folder such as `.git` is
-/// reported as a whole.
-fn omitted_name(path: &str) -> Option<String> {
-    let mut name = String::new();
-    for part in path.split_inclusive('/') {
-        if ["__MACOSX/", ".DS_Store", "dist/"].contains(&part) || part.starts_with("._") {
-            return None;
-        }
-        name.push_str(part);
-        if is_hidden(part) {
-            break;
-        }
+fn respond_with_file(file: Result<(String, Vec<u8>), String>) -> (StudioResponse, Files) {
+    match file {
+        Ok(file) => (StudioResponse::Done, [file].into()),
+        Err(message) => (StudioResponse::Error { message }, Files::new()),
     }
-    Some(name)
 }
 
-/// A number that is different if a deck needs other searches.
-fn searched(deck: &Inputs) -> String {
-    let mut hasher = DefaultHasher::new();
-    deck.searched().for_each(|file| file.hash(&mut hasher));
-    format!("{:x}", hasher.finish())
+/// Returns a message with the first error. It may be in a withheld template, and then no page shows
+/// it.
+fn describe_export_failure(diagnostics: &Diagnostics) -> String {
+    let errors = diagnostics.iter();
+    let errors = errors.filter(|it| it.severity == Severity::Mistake);
+    let first = errors.min_by_key(|it| (&it.place.source.path, it.place.range.start));
+    let details = first.map(|error| {
+        let (path, (line, column)) = (&error.place.source.path, error.place.line_and_column());
+        let location = match error.place.cell() {
+            Some(cell) => format!("{path}, {}", cell.name()),
+            None => format!("{path}:{line}:{column}"),
+        };
+        format!("error: {}\n --> {location}", error.message)
+    });
+    let details = details.unwrap_or_default();
+    format!("Correct the mistakes in the lesson first.\n{details}")
 }

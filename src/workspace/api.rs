@@ -71,7 +71,7 @@ const DONE_MAX: usize = 500;
 /// What has been changed so far.
 pub struct Edits {
     /// Slides can come from there.
-    lessons: Vec<Lesson>,
+    pub lessons: Vec<Lesson>,
     done: Vec<Done>,
 }
 

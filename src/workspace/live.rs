@@ -1,46 +1,59 @@
-//! Turns the pages of a deck into pages that follow its author: they show mistakes, load themselves
-//! again after a change, and can be edited.
+//! Turns the pages of a deck into pages with live reload: they show errors, reload after a change,
+//! and can be edited. `web/live.js` is the other side.
 
 use crate::deck::code::escaped;
 use crate::diagnostic::{Diagnostics, report};
 use crate::page::contents::Contents;
-use crate::page::{policy, wire};
-use crate::site::Site;
+use crate::page::policy;
+use crate::site::preview::{self, Preview};
+use crate::site::{Inputs, Site};
+use crate::workspace::rebuild::ErrorReport;
 use anstream::adapter::strip_str;
-use serde_json::json;
+use serde::Serialize;
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
 /// The script that is added to every page.
-const LIVE: &str = include_str!("../../web/bundles/live.js");
-/// The scripts that a page loads, by name: when somebody edits it, and when somebody changes a
-/// protocol.
-pub const SCRIPTS: [(&str, &str); 2] = [
+const LIVE_SCRIPT: &str = include_str!("../../web/bundles/live.js");
+/// The scripts that a page loads on demand, by path: the editor, and the editor for protocols.
+pub const EDITOR_SCRIPTS: [(&str, &str); 2] = [
     (".edit.js", include_str!("../../web/bundles/edit.js")),
     (".code.js", include_str!("../../web/bundles/code.js")),
 ];
-/// What follows the `?` in the address of a slide whose story is being recorded.
-const RECORDS: &str = "record";
-/// The pages on which nobody edits, because an audience may see them.
-const SHOWN: [&str; 3] = ["present.html", "print.html", "deck.html"];
-/// What there is to see until the first build succeeds.
-const EMPTY: &str = "<!doctype html><html lang=\"en\"><title>Synod</title><body></body></html>";
+/// The query in the address of a slide whose story is being recorded.
+const RECORDING_QUERY: &str = "record";
+/// The pages that offer no editing, because an audience may see them.
+const READ_ONLY_PAGES: [&str; 3] = ["present.html", "print.html", "deck.html"];
+/// The page that is served until the first build succeeds.
+const BLANK_PAGE: &str =
+    "<!doctype html><html lang=\"en\"><title>Synod</title><body></body></html>";
 
-/// A deck that somebody is writing.
+/// The event that open pages get after each build.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LiveStatus {
+    /// The hash of each page, by name. A page reloads if its own differs.
+    pub pages: BTreeMap<String, String>,
+    /// The errors in the current files, as text. Empty if there are none.
+    #[serde(rename = "mistakes")]
+    pub errors: String,
+    /// A scene that replays the first counterexample, as TOML for `scenes.toml`.
+    pub scene: Option<String>,
+    /// The warnings about the pages, as text.
+    pub warnings: String,
+}
+
+/// The pages that are being served, with the errors of any later build. Cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct LiveDeck {
-    /// Its pages by name.
     pages: BTreeMap<String, Arc<LivePage>>,
-    /// The mistakes in the current inputs; empty if there are none.
-    mistakes: String,
-    /// A scene that shows one of them, as `scenes.toml` would have it.
-    scene: Option<String>,
-    /// The warnings about these pages.
+    /// The files from which the pages were built.
+    inputs: Arc<Inputs>,
+    errors: Option<ErrorReport>,
     warnings: String,
 }
 
-/// A page, with a hash by which an open one notices that it has changed.
 #[derive(Debug)]
 struct LivePage {
     hash: String,
@@ -48,140 +61,128 @@ struct LivePage {
 }
 
 impl LiveDeck {
-    /// The deck that follows this one. They share the pages that have not changed.
-    pub fn next(&self, site: &Site, warnings: &Diagnostics) -> LiveDeck {
-        // Nobody here needs the pictures for chats.
+    /// Returns the deck that serves `site`, which was built from `inputs`.
+    pub fn with_site(&self, site: &Site, inputs: &Arc<Inputs>, warnings: &Diagnostics) -> LiveDeck {
+        // The other files are images for link previews in chats.
         let pages = site
             .all_files()
             .into_iter()
             .filter(|(name, _)| name.ends_with(".html"));
         LiveDeck {
-            pages: pages.map(|(name, page)| self.served(name, page)).collect(),
-            mistakes: String::new(),
-            scene: None,
+            pages: pages
+                .map(|(name, page)| self.hash_page(name, page))
+                .collect(),
+            inputs: inputs.clone(),
+            errors: None,
             warnings: strip_str(&report::render(warnings)).to_string(),
         }
     }
 
-    /// This deck with some pages of the next one. `None` if they are the same, or if this deck has
-    /// mistakes: only a whole build can say that they are gone.
-    pub fn with(&self, pages: &BTreeMap<String, Contents>) -> Option<LiveDeck> {
-        let is_new = |(name, page)| self.known(name, page).is_none();
-        if !self.mistakes.is_empty() || !pages.iter().any(is_new) {
+    /// Returns this deck with the pages of a preview. Returns `None` if none of them has changed,
+    /// or if this deck has errors: only a whole build can tell that they are gone.
+    pub fn with_preview(&self, preview: &Preview) -> Option<LiveDeck> {
+        let is_changed = |(name, page): (&String, _)| self.find_equal_page(name, page).is_none();
+        if self.errors.is_some() || !preview.pages.iter().any(is_changed) {
             return None;
         }
 
         let mut deck = self.clone();
-        let pages = pages.iter();
+        let pages = preview.pages.iter();
         deck.pages
-            .extend(pages.map(|(name, page)| self.served(name.clone(), page)));
+            .extend(pages.map(|(name, page)| self.hash_page(name.clone(), page)));
+        deck.inputs = preview.inputs.clone();
         Some(deck)
     }
 
-    /// The page that this deck has with this name, if it has these contents.
-    fn known(&self, name: &String, contents: &Contents) -> Option<&Arc<LivePage>> {
-        let known = self.pages.get(name);
-        known.filter(|known| known.contents == *contents)
+    /// Returns this deck with the errors that explain why there are no newer pages.
+    pub fn with_errors(&self, errors: ErrorReport) -> LiveDeck {
+        LiveDeck {
+            errors: Some(errors),
+            warnings: String::new(),
+            ..self.clone()
+        }
     }
 
-    /// A page with its hash, and its name.
-    fn served(&self, name: String, contents: &Contents) -> (String, Arc<LivePage>) {
-        let page = self.known(&name, contents).cloned().unwrap_or_else(|| {
+    /// Returns the event for open pages.
+    pub fn status(&self) -> LiveStatus {
+        let pages = self.pages.iter();
+        let pages = pages.map(|(name, page)| (name.clone(), page.hash.clone()));
+        let ErrorReport { text, scene } = self.errors.clone().unwrap_or_default();
+        LiveStatus {
+            pages: pages.collect(),
+            errors: text,
+            scene,
+            warnings: self.warnings.clone(),
+        }
+    }
+
+    /// Returns the HTML to serve for an address. The page is editable unless `token` is empty.
+    pub fn render_page(&self, path: &str, query: Option<&str>, token: &str) -> Option<String> {
+        let name = page_name(path);
+        let Some(LivePage { hash, contents }) = self.pages.get(name).map(Arc::as_ref) else {
+            let awaits_build = self.pages.is_empty() && name == "index.html";
+            return awaits_build.then(|| inject_live_script(name, "", "", BLANK_PAGE));
+        };
+
+        let is_recording = query == Some(RECORDING_QUERY);
+        let recording = is_recording.then(|| preview::render_for_recording(&self.inputs, name));
+        let page = recording.flatten();
+        let page = page.as_ref().unwrap_or(contents).text();
+
+        let is_read_only = READ_ONLY_PAGES.iter().any(|page| name.ends_with(page));
+        let token = if is_read_only { "" } else { token };
+        Some(inject_live_script(name, hash, token, &page))
+    }
+
+    fn find_equal_page(&self, name: &str, contents: &Contents) -> Option<&Arc<LivePage>> {
+        let page = self.pages.get(name);
+        page.filter(|page| page.contents == *contents)
+    }
+
+    /// Returns an entry for `pages`. Most pages survive an edit, and those are not hashed again.
+    fn hash_page(&self, name: String, contents: &Contents) -> (String, Arc<LivePage>) {
+        let unchanged = self.find_equal_page(&name, contents).cloned();
+        let page = unchanged.unwrap_or_else(|| {
+            let mut hasher = DefaultHasher::new();
+            contents.bytes().hash(&mut hasher);
             Arc::new(LivePage {
-                hash: hash(&contents.bytes()),
+                hash: format!("{:016x}", hasher.finish()),
                 contents: contents.clone(),
             })
         });
         (name, page)
     }
-
-    /// The same pages, with messages about why there are no newer ones, and a scene that shows one
-    /// of the mistakes.
-    pub fn mistaken(&self, mistakes: &str, scene: Option<String>) -> LiveDeck {
-        LiveDeck {
-            pages: self.pages.clone(),
-            mistakes: strip_str(mistakes).to_string(),
-            scene,
-            warnings: String::new(),
-        }
-    }
-
-    /// What pages have to know to follow their author, as JSON.
-    pub fn news(&self) -> String {
-        let pages: BTreeMap<&String, &String> = self
-            .pages
-            .iter()
-            .map(|(name, page)| (name, &page.hash))
-            .collect();
-        let news = json!({
-            "pages": pages,
-            "mistakes": self.mistakes,
-            "scene": self.scene,
-            "warnings": self.warnings,
-        });
-        news.to_string()
-    }
-
-    /// The page at this path and with this query. If there is a token, the page can be edited.
-    pub fn page(&self, path: &str, query: Option<&str>, token: &str) -> Option<String> {
-        let name = name(path);
-        let Some(LivePage { hash, contents }) = self.pages.get(name).map(Arc::as_ref) else {
-            let waits = self.pages.is_empty() && name == "index.html";
-            return waits.then(|| with_live(name, "", "", EMPTY));
-        };
-
-        let page = contents.text();
-        let records = query == Some(RECORDS);
-        let untold = records.then(|| wire::untold(&page)).flatten();
-        let page = untold.as_deref().unwrap_or(&page);
-
-        let is_shown = SHOWN.iter().any(|shown| name.ends_with(shown));
-        Some(with_live(
-            name,
-            hash,
-            if is_shown { "" } else { token },
-            page,
-        ))
-    }
 }
 
-/// The name of the page at a path.
-fn name(path: &str) -> &str {
+fn page_name(path: &str) -> &str {
     if path.is_empty() { "index.html" } else { path }
 }
 
-/// The same, unless that page is about all slides.
-pub fn slide(path: &str) -> Option<&str> {
+/// Returns the name of the page at `path`, unless that page is about the whole deck.
+pub fn slide_page_name(path: &str) -> Option<&str> {
     let file = path.rsplit('/').next().unwrap_or_default();
-    let is_about_all = SHOWN.contains(&file) || file == "overview.html";
-    (!is_about_all).then(|| name(path))
+    let is_about_deck = READ_ONLY_PAGES.contains(&file) || file == "overview.html";
+    (!is_about_deck).then(|| page_name(path))
 }
 
-/// A short text that is different for other contents.
-fn hash(bytes: &[u8]) -> String {
-    let mut hasher = DefaultHasher::new();
-    bytes.hash(&mut hasher);
-    format!("{:016x}", hasher.finish())
-}
-
-/// Adds the script that keeps a page up to date, and allows it in the page's policy. With a token,
-/// the page can also be edited.
-fn with_live(name: &str, hash: &str, token: &str, page: &str) -> String {
-    let (own, token) = if token.is_empty() {
+/// Adds the script for live reload to a page, and allows it in the content security policy. With a
+/// token, the page may also load the editor's scripts.
+fn inject_live_script(name: &str, hash: &str, token: &str, page: &str) -> String {
+    let (editor_source, token) = if token.is_empty() {
         ("", String::new())
     } else {
         ("'self' ", format!(" data-token=\"{token}\""))
     };
-    let live = policy::source(LIVE);
-    let allowed = format!("connect-src 'self'; script-src {own}{live} ");
+    let live_source = policy::source(LIVE_SCRIPT);
+    let directives = format!("connect-src 'self'; script-src {editor_source}{live_source} ");
     // The page of a translation is named after its file, which may have any name.
     let name = escaped(name).replace('"', "&quot;");
     let script =
-        format!("<script data-page=\"{name}\" data-build=\"{hash}\"{token}>{LIVE}</script>");
-    // A page without scripts has a policy that allows none.
+        format!("<script data-page=\"{name}\" data-build=\"{hash}\"{token}>{LIVE_SCRIPT}</script>");
+    // A page without scripts has `'none'`, which cannot be combined with other sources.
     let page = page
         .replacen("script-src 'none'", "script-src ", 1)
-        .replacen("script-src ", &allowed, 1);
+        .replacen("script-src ", &directives, 1);
     match page.rfind("</body>") {
         Some(end) => format!("{}{script}{}", &page[..end], &page[end..]),
         None => page,
@@ -190,7 +191,7 @@ fn with_live(name: &str, hash: &str, token: &str, page: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::with_live;
+    use super::inject_live_script;
 
     #[test]
     fn a_served_page_runs_one_script_more_and_nothing_else() {
@@ -204,7 +205,7 @@ mod tests {
                 "connect-src 'self'; script-src 'sha256-",
             ),
         ] {
-            let served = with_live("1.html", "ab", "", page);
+            let served = inject_live_script("1.html", "ab", "", page);
             assert!(served.starts_with(expected), "{served}");
             assert!(
                 served.contains("<script data-page=\"1.html\" data-build=\"ab\">"),

@@ -4,22 +4,35 @@
 //! input or output itself.
 
 pub mod api;
+pub mod deck_files;
 pub mod edit;
 pub mod ide;
 pub mod live;
+pub mod rebuild;
 pub mod slice;
 pub mod starter;
 
 use crate::site::Inputs;
+use crate::site::preview::{Preview, PreviewCache};
 use crate::workspace::api::{Edits, FileChange, Write};
+use crate::workspace::rebuild::{Build, Rebuilder, SearchJob, SearchOutcome};
 use crate::workspace::starter::Lesson;
 use serde_json::Value;
+use std::sync::Arc;
 
 /// The owner of a deck that is being edited.
 pub struct Workspace {
     /// The current files of the deck, and the options with which it is built.
     inputs: Inputs,
+    rebuilder: Rebuilder,
+    previews: PreviewCache,
     edits: Edits,
+}
+
+impl Default for Workspace {
+    fn default() -> Workspace {
+        Workspace::new(&[])
+    }
 }
 
 impl Workspace {
@@ -27,8 +40,15 @@ impl Workspace {
     pub fn new(lessons: &[Lesson]) -> Workspace {
         Workspace {
             inputs: Inputs::default(),
+            rebuilder: Rebuilder::default(),
+            previews: PreviewCache::default(),
             edits: Edits::new(lessons),
         }
+    }
+
+    /// Replaces the lessons from which authors can copy slides.
+    pub fn set_lessons(&mut self, lessons: &[Lesson]) {
+        self.edits.lessons = lessons.to_vec();
     }
 
     /// Returns the current files of the deck.
@@ -62,5 +82,40 @@ impl Workspace {
             }
         });
         response
+    }
+}
+
+/// Builds. The module [`rebuild`] describes how a host drives them.
+impl Workspace {
+    /// Returns whether the files have changed since the last rebuild.
+    pub fn needs_rebuild(&self) -> bool {
+        self.rebuilder.needs_rebuild(&self.inputs)
+    }
+
+    /// Builds the deck without waiting for searches, and updates [`Workspace::search_job`].
+    pub fn rebuild(&mut self) -> Build {
+        self.rebuilder.rebuild(&self.inputs)
+    }
+
+    /// Returns the job that the host should be running in the background.
+    pub fn search_job(&self) -> Option<&SearchJob> {
+        self.rebuilder.search_job()
+    }
+
+    /// Stores the outcome of a search job. The next rebuild reports it.
+    pub fn finish_search(&mut self, outcome: SearchOutcome) {
+        self.rebuilder.finish_search(outcome);
+    }
+
+    /// Renders only the slides at `paths`, which is much faster than a rebuild.
+    pub fn preview_slides(&mut self, paths: &[String]) -> Preview {
+        let inputs = self.inputs_with_cached_results();
+        let pages = self.previews.render_slides(&inputs, paths);
+        Preview { inputs, pages }
+    }
+
+    /// Returns a copy of the files with all search results, including those not saved yet.
+    pub fn inputs_with_cached_results(&self) -> Arc<Inputs> {
+        self.rebuilder.with_cached_results(&self.inputs)
     }
 }

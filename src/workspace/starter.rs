@@ -7,6 +7,7 @@ use crate::site::{Folder, Inputs};
 use crate::verify::Searches;
 use crate::words;
 use include_dir::Dir;
+use serde::{Deserialize, Serialize};
 use std::path::Path;
 
 /// The files of the small deck.
@@ -32,6 +33,39 @@ pub struct Lesson {
     files: Vec<(String, &'static [u8])>,
 }
 
+/// A lesson in a list from which authors choose.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LessonSummary {
+    /// The name of its folder.
+    pub name: String,
+    /// The title of its deck.
+    pub title: String,
+}
+
+/// The lessons on the welcome page, which opens after a double click on the program.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LessonList {
+    /// The folder with the author's lessons.
+    pub folder: String,
+    /// The lessons in that folder.
+    pub own: Vec<LessonSummary>,
+    /// The built-in lessons.
+    pub lessons: Vec<LessonSummary>,
+}
+
+/// A request from the welcome page.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum LessonChoice {
+    /// Opens the author's lesson with this name.
+    Open(String),
+    /// Creates a copy of the built-in lesson with this name, or else of the starter deck.
+    New(Option<String>),
+}
+
 /// The lessons in the program: the deck about Paxos, and those in `lessons`.
 pub fn lessons(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Vec<Lesson> {
     let flagship = Lesson {
@@ -46,7 +80,7 @@ pub fn lessons(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -
 }
 
 /// The same lessons from files that were loaded later, in the folders `content` and `lessons`.
-pub fn loaded(files: &'static Files) -> Vec<Lesson> {
+pub fn lessons_from_files(files: &'static Files) -> Vec<Lesson> {
     let mut lessons: Vec<Lesson> = Vec::new();
     for (path, bytes) in files {
         let (name, path) = match path.strip_prefix("lessons/") {
@@ -126,6 +160,14 @@ impl Lesson {
             &mut diagnostics,
         );
         settings.expect("a lesson has a title").title
+    }
+
+    /// Returns the name and title of the lesson.
+    pub fn summary(&self) -> LessonSummary {
+        LessonSummary {
+            name: self.name.to_string(),
+            title: self.title(),
+        }
     }
 
     /// Copies of its files.

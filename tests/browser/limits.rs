@@ -144,11 +144,12 @@ fn endless(browser: &Browser) -> PathBuf {
     let page = fs::read_to_string(&file).expect("it was built");
     let (before, rest) = page.split_once("id=\"scene\">").expect("it plays");
     let (_, after) = rest.split_once("</script>").expect("its scene ends");
-    let scene = wire::scene(
+    let scene = wire::serialize_scene(
         foretold::endless()["endless"]
             .play
             .as_ref()
             .expect("it plays"),
+        wire::SceneMode::Playing,
     );
     let page = format!(
         "{before}id=\"scene\">{}</script>{after}",

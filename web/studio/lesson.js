@@ -2,7 +2,8 @@
  * A lesson that somebody is writing: takes its files from where they are, lets the program build
  * them, and answers the pages on which it is edited.
  *
- * @import { Reply, Store } from "./types.js"
+ * @import { ExportFormat, LiveStatus } from "../api.js"
+ * @import { Store } from "./types.js"
  */
 import { Program } from "./program.js";
 import { update } from "./shelf.js";
@@ -37,6 +38,9 @@ export function reason(error) {
   return REASONS.get(name) ?? message;
 }
 
+/** The body of a response that refuses a request from the editor. @param {string} message */
+const refusal = (message) => JSON.stringify({ cannot: message });
+
 /**
  * An archive of all files of a lesson that is not open. Writes nothing to the browser's storage.
  * @param {WebAssembly.Module} module
@@ -45,21 +49,23 @@ export function reason(error) {
 export async function saveCopy(module, store) {
   const program = new Program(module);
   try {
-    await program.ask({ do: "files", removed: [] }, (await store.read()).files);
-    return (await program.ask({ do: "pack" })).files;
+    await program.ask({ type: "updateFiles", removed: [] }, (await store.read()).files);
+    return (await program.ask({ type: "pack" })).files;
   } finally {
     program.stop("");
   }
 }
 
 export class Lesson {
-  /** What its pages have to know, once there are any. @type {object | undefined} */
+  /** What its pages have to know, once there are any. @type {LiveStatus | undefined} */
   news;
   /**
    * The searches that are running. `done` says whether they have come to their end.
-   * @type {{ program: Program, searched: string, done: Promise<boolean> } | undefined}
+   * @type {{ program: Program, job: number, done: Promise<boolean> } | undefined}
    */
   running;
+  /** The search job that the last build has asked for. @type {number | null} */
+  job = null;
   /** The program that makes what readers get. @type {Program | undefined} */
   making;
   /** Whatever reads or writes files waits for its turn. @type {Promise<unknown>} */
@@ -140,21 +146,22 @@ export class Lesson {
   async look() {
     // After a fault in the program, another one begins with what is saved.
     if (!this.program.worker && this.program.failed !== CLOSED) {
+      // It numbers its search jobs anew.
+      this.stop();
       this.program = new Program(this.module);
       this.store.forget();
     }
 
     const { files, removed } = await this.store.read();
     if (this.news && !removed.length && !Object.keys(files).length) return;
-    await this.program.ask({ do: "files", removed }, files);
+    await this.program.ask({ type: "updateFiles", removed }, files);
     await this.build();
   }
 
   async build() {
-    const built = await this.program.ask({ do: "build" });
-    const { files, news, title, unsearched, searched, withheld = [] } = built;
+    const { files, status, title, job, withheld } = await this.program.ask({ type: "build" });
     this.view.withheld(withheld);
-    this.news = JSON.parse(news ?? "");
+    this.news = status;
     this.channel.postMessage(this.news);
 
     const { entry } = this.store;
@@ -168,8 +175,8 @@ export class Lesson {
     // Without the results of searches, they only run again.
     if (Object.keys(files).length) await this.store.write(files, []).catch(() => {});
 
-    if (!unsearched) this.stop();
-    else if (this.running?.searched !== searched) this.search(searched);
+    this.job = job;
+    if (this.running?.job !== job) this.search();
   }
 
   /**
@@ -178,20 +185,20 @@ export class Lesson {
    */
   async answer({ path, query, body }) {
     if (body !== undefined) {
-      this.edited = this.inTurn(() => this.edit(JSON.parse(body)))
-        .catch((error) => ({ cannot: `This does not work now: ${reason(error)}.` }));
-      return { status: 200, type: "application/json", text: JSON.stringify(await this.edited) };
+      this.edited = this.inTurn(() => this.edit(body))
+        .catch((error) => refusal(`This does not work now: ${reason(error)}.`));
+      return { status: 200, type: "application/json", text: await this.edited };
     }
 
-    const { page } = await this.program.ask({ do: "page", path, query });
+    const { page } = await this.program.ask({ type: "getPage", path, query });
     return { status: page ? 200 : 404, type: "text/html", text: page ?? "There is no such page." };
   }
 
-  /** Answers somebody who edits on a page. What changes is saved first. @param {object} question */
-  async edit(question) {
+  /** Answers somebody who edits on a page. What changes is saved first. @param {string} request */
+  async edit(request) {
     await this.look();
-    const { answer, files, removed = [] } = await this.program.ask({ do: "edit", question });
-    if (!removed.length && !Object.keys(files).length) return answer;
+    const { body, files, removed } = await this.program.ask({ type: "edit", body: request });
+    if (!removed.length && !Object.keys(files).length) return body;
 
     try {
       await this.store.write(files, removed);
@@ -199,36 +206,41 @@ export class Lesson {
     } catch (error) {
       this.isRefused = true;
       await this.takeBack().catch(() => {});
-      return { cannot: `This change could not be stored: ${reason(error)}.` };
+      return refusal(`This change could not be stored: ${reason(error)}.`);
     } finally {
       this.onRead();
     }
     this.inTurn(() => this.build());
-    return answer;
+    return body;
   }
 
   /** Goes back to what is saved. If that is gone, the program has the only copy, and keeps it. */
   async takeBack() {
     this.store.forget();
     const { files } = await this.store.read();
-    await this.program.ask({ do: "close" });
-    await this.program.ask({ do: "files", removed: [] }, files);
+    this.stop();
+    await this.program.ask({ type: "close" });
+    await this.program.ask({ type: "updateFiles", removed: [] }, files);
     this.inTurn(() => this.build());
   }
 
-  /** Runs the searches that are left, while everything else goes on. @param {string} searched */
-  search(searched = "") {
+  /** Runs the searches that are left, if any, while everything else goes on. */
+  search() {
     this.stop();
+    if (this.job === null) return;
     const program = this.newProgram();
-    this.running = { program, searched, done: this.searchWith(program) };
+    this.running = { program, job: this.job, done: this.searchWith(program) };
   }
 
   /** Returns whether the searches have come to their end. @param {Program} program */
   async searchWith(program) {
     try {
-      const { found, mistakes, scene } = await this.finish(program);
+      const { job, files } = await this.program.ask({ type: "getSearchJob" });
+      if (job === null) return true;
+      await program.ask({ type: "updateFiles", removed: [] }, files);
+      const { outcome } = await program.ask({ type: "runSearchJob", job });
       program.stop("");
-      await this.program.ask({ do: "learn", found, mistakes, scene });
+      await this.program.ask({ type: "finishSearchJob", outcome });
       this.view.searches("");
       await this.inTurn(() => this.build());
       return true;
@@ -249,38 +261,23 @@ export class Lesson {
   /** Another program, which says how far it is. */
   newProgram() {
     this.view.searches("Checking…", "Stop");
-    return new Program(this.module, ({ of, states }) => {
+    return new Program(this.module, (subject, states) => {
       // The first words are seen in every window.
-      const count = states?.toLocaleString("en");
-      if (of) this.view.searches(`Checked ${count} states of ${of}`, "Stop");
+      this.view.searches(`Checked ${states.toLocaleString("en")} states of ${subject}`, "Stop");
     });
   }
 
-  /**
-   * Builds the lesson with all its searches, and makes what readers get.
-   * @type {(program: Program, makes?: "zip" | "single") => Promise<Reply>}
-   */
-  async finish(program, makes) {
-    const { files, found } = await this.program.ask({ do: "copy" });
-    await program.ask({ do: "files", removed: [] }, files);
-    await program.ask({ do: "learn", found, mistakes: "" });
-    return program.ask({ do: "finish", makes });
-  }
-
-  /** What readers get, as a file. @param {"zip" | "single"} makes */
-  async made(makes) {
+  /** What readers get, as a file. @param {ExportFormat} format */
+  async made(format) {
     // What is being searched need not be searched twice.
     if (await this.running?.done === false) return {};
 
     const program = this.newProgram();
     this.making = program;
     try {
-      const { files, mistakes = "" } = await this.finish(program, makes);
-      if (Object.keys(files).length) return files;
-
-      // The pages do not show the mistakes in templates that they do not use.
-      const [first] = mistakes.match(/^error.*(\n *--> .*)?/m) ?? [""];
-      throw new Error(`Correct the mistakes in the lesson first.\n${first}`);
+      const { files } = await this.program.ask({ type: "getFiles" });
+      await program.ask({ type: "updateFiles", removed: [] }, files);
+      return (await program.ask({ type: "export", format })).files;
     } finally {
       program.stop("");
       this.making = undefined;
@@ -290,6 +287,6 @@ export class Lesson {
 
   /** All its files in an archive. */
   async saved() {
-    return (await this.program.ask({ do: "pack" })).files;
+    return (await this.program.ask({ type: "pack" })).files;
   }
 }

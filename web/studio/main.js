@@ -2,6 +2,7 @@
  * The page on which lessons are made, without installing anything. It shows a lesson in a frame, as
  * `synod watch` does.
  *
+ * @import { LessonSummary } from "../api.js"
  * @import { Entry, Files } from "./types.js"
  */
 import { find, make } from "../make.js";
@@ -111,7 +112,7 @@ async function show(entry, page = "") {
 
   open = lesson;
   // Slides can come from there.
-  lessons.then((files) => lesson.program.ask({ do: "lessons" }, files)).catch(() => {});
+  lessons.then((files) => lesson.program.ask({ type: "loadLessons" }, files)).catch(() => {});
   document.body.className = "open";
   frame.src = `${lesson.address}${page}`;
   focusSlide();
@@ -183,9 +184,9 @@ async function begin(title, files, page = "") {
 }
 
 /** A new lesson, or a copy of one that comes with Synod. */
-async function create(/** @type {{ name: string, title: string } | undefined} */ lesson) {
+async function create(/** @type {LessonSummary | undefined} */ lesson) {
   const program = await loaded;
-  const { files } = await program.ask({ do: "new", lesson: lesson?.name });
+  const { files } = await program.ask({ type: "newDeck", lesson: lesson?.name });
   await begin(lesson?.title ?? "New lesson", files);
 }
 
@@ -209,7 +210,7 @@ async function openFolder() {
   }
   const entry = await add(folder.name, {}, folder);
   if (isNew) {
-    const { files } = await (await loaded).ask({ do: "new" });
+    const { files } = await (await loaded).ask({ type: "newDeck" });
     await new FolderStore({ ...entry, folder }).write(files, []);
     stored("synod-edits", "1");
   }
@@ -222,7 +223,7 @@ async function openFolder() {
  */
 async function unpack(archive, page) {
   const bytes = new Uint8Array(await archive.arrayBuffer());
-  const { files, omitted = [] } = await (await loaded).ask({ do: "unpack" }, { archive: bytes });
+  const { files, omitted } = await (await loaded).ask({ type: "unpack" }, { archive: bytes });
   if (!Object.keys(files).length) throw new Error("There is no lesson in this archive.");
   await begin("Lesson", files, page);
   if (!omitted.length) return;
@@ -284,7 +285,7 @@ async function list() {
 
 /** Lists the lessons that come with Synod. */
 async function listExamples() {
-  const { lessons: all = [] } = await (await loaded).ask({ do: "lessons" }, await lessons);
+  const { lessons: all } = await (await loaded).ask({ type: "loadLessons" }, await lessons);
   find("#examples").replaceChildren(...all.map((lesson) => {
     const begins = make("button", { type: "button" }, lesson.title);
     begins.addEventListener("click", () => busy(() => create(lesson)));

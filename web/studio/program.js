@@ -1,7 +1,15 @@
 /**
  * Loads the program and asks it questions.
  *
- * @import { Files, Progress, Reply } from "./types.js"
+ * @import { StudioEvent, StudioRequest, StudioResponse } from "../api.js"
+ * @import { Files } from "./types.js"
+ */
+
+/**
+ * The response to a request of this type, with its files.
+ * @template {StudioRequest["type"]} Type
+ * @typedef {{ files: Files } & (Type extends StudioResponse["type"]
+ *   ? Extract<StudioResponse, { type: Type }> : {})} ResponseTo
  */
 
 /** Gets a packed file that is beside this page. @param {string} name */
@@ -26,7 +34,7 @@ export const loadLessons = () => get("lessons.tar.xz");
 
 export class Program {
   /** Those who wait for an answer, in the order of their questions. */
-  waiting = /** @type {{ resolve: (reply: Reply) => void, reject: (why: Error) => void }[]} */ ([]);
+  waiting = /** @type {{ resolve: (response: any) => void, reject: (why: Error) => void }[]} */ ([]);
   /** Why it has stopped. */
   failed = "";
   /** @type {Worker | undefined} */
@@ -34,34 +42,39 @@ export class Program {
 
   /**
    * @param {WebAssembly.Module} module
-   * @param {(progress: Progress) => void} onProgress
+   * @param {(subject: string, states: number) => void} onProgress
    */
   constructor(module, onProgress = () => {}) {
     const worker = new Worker("worker.js", { type: "module" });
     this.worker = worker;
-    worker.addEventListener("message", ({ data: { answer, progress } }) => {
-      if (progress?.panic) this.failed = progress.panic;
-      else if (progress) onProgress(progress);
-      else this.waiting.shift()?.resolve(answer);
+    worker.addEventListener("message", ({ data }) => {
+      // The program posts its events itself, as JSON.
+      if (typeof data !== "string") return this.waiting.shift()?.resolve(data);
+      /** @type {StudioEvent} */
+      const event = JSON.parse(data);
+      if (event.type === "panic") this.failed = event.message;
+      else onProgress(event.subject, event.states);
     });
     worker.addEventListener("error", ({ message }) => this.stop(this.failed || message));
     worker.postMessage({ module });
   }
 
   /**
-   * Asks a question. An answer that says why there is none is an error.
-   * @type {(question: object, files?: Files) => Promise<Reply>}
+   * Sends a request. Throws if the response is an error.
+   * @template {StudioRequest} Request
+   * @param {Request} request
+   * @param {Files} files
+   * @returns {Promise<ResponseTo<Request["type"]>>}
    */
-  async ask(question, files = {}) {
+  async ask(request, files = {}) {
     const { worker } = this;
     if (!worker) throw new Error(this.failed);
-    /** @type {Reply} */
-    const answer = await new Promise((resolve, reject) => {
+    const response = await new Promise((resolve, reject) => {
       this.waiting.push({ resolve, reject });
-      worker.postMessage({ question, files });
+      worker.postMessage({ request, files });
     });
-    if (answer.cannot) throw new Error(answer.cannot);
-    return answer;
+    if (response.type === "error") throw new Error(response.message);
+    return response;
   }
 
   /** Ends it, whatever it is doing. @param {string} why */

@@ -2,7 +2,7 @@
  * The page that opens when somebody starts Synod with a double click. It looks like the studio, but
  * the program that serves it keeps the lessons.
  *
- * @import { Example } from "./types.js"
+ * @import { LessonChoice, LessonList } from "../api.js"
  */
 import { find, make } from "../make.js";
 
@@ -10,7 +10,7 @@ const { token = "" } = find("script").dataset;
 
 /**
  * Opens a lesson in another tab, or a new one.
- * @param {{ open: string } | { new: string | null }} choice
+ * @param {LessonChoice} choice
  */
 async function choose(choice) {
   const headers = { "X-Synod-Token": token };
@@ -29,7 +29,7 @@ async function failure(response) {
   return "Synod is not running any more. Open it again.";
 }
 
-/** @type {(title: string, choice: Parameters<typeof choose>[0], words?: string) => HTMLElement} */
+/** @type {(title: string, choice: LessonChoice, words?: string) => HTMLElement} */
 function item(title, choice, words = "") {
   const opens = make("button", { type: "button" }, make("b", {}, title), make("span", {}, words));
   opens.addEventListener("click", () => choose(choice));
@@ -37,7 +37,7 @@ function item(title, choice, words = "") {
 }
 
 async function list() {
-  /** @type {{ folder: string, own: Example[], lessons: Example[] }} */
+  /** @type {LessonList} */
   const { folder, own, lessons } = await (await fetch("lessons")).json();
   find("#own").hidden = !own.length;
   find("#lessons").replaceChildren(...own.map(({ name, title }) =>

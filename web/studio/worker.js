@@ -1,34 +1,27 @@
-/** Runs the program beside the page, so that the page always responds. */
-import { pack, unpack } from "./message.js";
-
-/** @type {any} */
-let program;
-
 /**
- * What packages could ask a browser for, such as the time. The program never does.
- * @param {WebAssembly.Module} module
+ * Runs the program beside the page, so that the page always responds. `src/studio/build` puts the
+ * bindings that wasm-bindgen generates for `crates/wasm` in front of this script.
+ *
+ * @import { Files } from "./types.js"
+ *
+ * @typedef {{ handleRequest(json: string, files: Map<string, Files[string]>): string }} Studio
  */
-function unused(module) {
-  const nothing = new Proxy({}, { get: () => () => 0 });
-  return Object.fromEntries(WebAssembly.Module.imports(module).map((one) => [one.module, nothing]));
-}
 
-/** The text at an address of the program. @type {(at: number, length: number) => string} */
-const textAt = (at, length) =>
-  new TextDecoder().decode(new Uint8Array(program.memory.buffer, at, length));
+/* global wasm_bindgen */
 
-addEventListener("message", ({ data: { module, question, files } }) => {
+/** @type {Studio} */
+let studio;
+
+addEventListener("message", ({ data: { module, request, files } }) => {
   if (module) {
-    /** @type {(at: number, length: number) => void} */
-    const progress = (at, length) => postMessage({ progress: JSON.parse(textAt(at, length)) });
-    program = new WebAssembly.Instance(module, { ...unused(module), page: { progress } }).exports;
+    // @ts-expect-error: the bindings only exist in the built studio.
+    const { initSync, Studio } = wasm_bindgen;
+    initSync({ module });
+    studio = Studio.start();
     return;
   }
 
-  const message = pack(question, files);
-  const at = program.room(message.length);
-  new Uint8Array(program.memory.buffer, at, message.length).set(message);
-  const length = program.answer();
-  const answer = new Uint8Array(program.memory.buffer, program.answer_at(), length);
-  postMessage({ answer: unpack(answer) });
+  const attachments = new Map(Object.entries(files));
+  const response = JSON.parse(studio.handleRequest(JSON.stringify(request), attachments));
+  postMessage({ ...response, files: Object.fromEntries(attachments) });
 });

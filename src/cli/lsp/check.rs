@@ -1,14 +1,17 @@
-//! Builds decks in memory while somebody edits them, lets their searches run in the background, and
-//! tells the editor what is wrong.
+//! Hosts a [`Workspace`] per deck for the language server: rebuilds it while the author types, runs
+//! its searches in the background, and publishes its diagnostics.
 
 use crate::cli::arguments::Options;
 use crate::cli::files;
 use crate::cli::lsp::open::OpenFiles;
 use crate::cli::lsp::to_lsp::{diagnostics_by_uri, diagnostics_notification};
-use crate::cli::watch::search::{Built, Rebuilding};
+use crate::cli::search_thread::SearchThread;
 use crate::diagnostic::Diagnostics;
 use crate::protocol;
-use crate::site::{Extras, Inputs};
+use crate::site::Inputs;
+use crate::workspace::Workspace;
+use crate::workspace::deck_files::SETTINGS_FILE;
+use crate::workspace::rebuild::SearchOutcome;
 use crate::workspace::slice::text;
 use lsp_server::Message;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,195 +19,168 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
 use std::time::{Duration, Instant};
 
-/// How long nobody must have typed before a deck is checked.
-const QUIET: Duration = Duration::from_millis(80);
-/// How often to look at the files on the disk, if the editor does not report their changes.
-const LOOK: Duration = Duration::from_secs(1);
-/// How long somebody may go on typing before it is checked anyway.
-const BURST_MAX: Duration = Duration::from_millis(500);
+/// The pause in typing after which a deck is checked.
+const DEBOUNCE: Duration = Duration::from_millis(80);
+/// How long typing can delay a check.
+const DEBOUNCE_MAX: Duration = Duration::from_millis(500);
+/// How often to read the files on the disk, if the editor does not report their changes.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Why a check wakes up.
-enum Wake {
-    /// A file of this deck has changed.
-    Changed(PathBuf, OpenFiles),
-    /// A complete build of this deck has finished in the background.
-    Built(PathBuf, Box<Built>),
+/// A reason to check the deck in a folder.
+enum CheckEvent {
+    FilesChanged(PathBuf, OpenFiles),
+    SearchFinished(PathBuf, SearchOutcome),
 }
+
+/// The decks that have been checked, by folder.
+type Decks = BTreeMap<PathBuf, CheckedDeck>;
 
 /// Checks decks on its own thread.
 pub struct Checker {
-    wake: Sender<Wake>,
+    sender: Sender<CheckEvent>,
 }
 
 impl Checker {
-    /// Starts the thread. It sends mistakes to `editor`. Unless that `reports` changes on the disk,
-    /// it looks for them.
+    /// Starts the thread, which passes diagnostics to `send_to_editor`. It polls the disk unless
+    /// the editor watches the files.
     pub fn start(
         options: &Options,
-        reports: bool,
-        editor: impl Fn(Message) + Send + 'static,
+        editor_watches_files: bool,
+        send_to_editor: impl Fn(Message) + Send + 'static,
     ) -> Checker {
-        let (wake, wakes) = channel();
-        let (options, own) = (options.clone(), wake.clone());
+        let (sender, events) = channel();
+        let (options, outcome_sender) = (options.clone(), sender.clone());
         std::thread::spawn(move || {
-            let mut decks = BTreeMap::new();
+            let mut decks = Decks::new();
             loop {
-                let waited = if reports {
-                    wakes.recv().map_err(|_| RecvTimeoutError::Disconnected)
+                let event = if editor_watches_files {
+                    events.recv().map_err(|_| RecvTimeoutError::Disconnected)
                 } else {
-                    wakes.recv_timeout(LOOK)
+                    events.recv_timeout(POLL_INTERVAL)
                 };
 
-                let changed = match waited {
-                    Ok(first) => next(first, &wakes, &mut decks),
-                    Err(RecvTimeoutError::Timeout) => changed_on_disk(&options, &decks),
+                let folders = match event {
+                    Ok(first) => apply_events_until_pause(first, &events, &mut decks),
+                    Err(RecvTimeoutError::Timeout) => find_changed_on_disk(&options, &decks),
                     Err(RecvTimeoutError::Disconnected) => return,
                 };
 
-                for (folder, open) in changed {
-                    let deck: &mut CheckedDeck = decks.entry(folder.clone()).or_default();
-                    deck.check(&options, &folder, &open, &own);
-                    deck.publish(&folder, &open, &editor);
+                for (folder, deck) in &mut decks {
+                    if folders.contains(folder) {
+                        deck.check(&options, folder, &outcome_sender);
+                        deck.publish_diagnostics(folder, &send_to_editor);
+                    }
                 }
             }
         });
-        Checker { wake }
+        Checker { sender }
     }
 
-    /// Checks a deck as soon as nobody types.
-    pub fn check(&self, deck: &Path, open: &OpenFiles) {
-        let _ = self
-            .wake
-            .send(Wake::Changed(deck.to_path_buf(), open.clone()));
+    /// Checks the deck in `folder` at the next pause in typing.
+    pub fn schedule_check(&self, folder: &Path, open_files: &OpenFiles) {
+        let event = CheckEvent::FilesChanged(folder.to_path_buf(), open_files.clone());
+        let _ = self.sender.send(event);
     }
 }
 
-/// The decks whose files are not as they were checked last.
-fn changed_on_disk(
-    options: &Options,
-    decks: &BTreeMap<PathBuf, CheckedDeck>,
-) -> BTreeMap<PathBuf, OpenFiles> {
+/// Returns the folders of the decks whose files have changed since their last check.
+fn find_changed_on_disk(options: &Options, decks: &Decks) -> BTreeSet<PathBuf> {
     let changed = decks.iter().filter(|(folder, deck)| {
-        let (Some(seen), Ok(now)) = (&deck.seen, deck.open.whole_deck(options, folder)) else {
-            return false;
-        };
-        seen.content.files != now.content.files || seen.templates.files != now.templates.files
+        let checked = deck.workspace.inputs();
+        let now = deck.open_files.whole_deck(options, folder);
+        now.is_ok_and(|now| checked.content != now.content || checked.templates != now.templates)
     });
-    changed
-        .map(|(folder, deck)| (folder.clone(), deck.open.clone()))
-        .collect()
+    changed.map(|(folder, _)| folder.clone()).collect()
 }
 
-/// Takes the first change and those after it, until there is a pause. Returns the decks that need a
-/// check.
-fn next(
-    first: Wake,
-    wakes: &Receiver<Wake>,
-    decks: &mut BTreeMap<PathBuf, CheckedDeck>,
-) -> BTreeMap<PathBuf, OpenFiles> {
-    let mut changed = BTreeMap::new();
-    let mut wake = Some(first);
-    let begun = Instant::now();
+/// Applies `first` and the events that closely follow it. Returns the folders that need a check.
+fn apply_events_until_pause(
+    first: CheckEvent,
+    events: &Receiver<CheckEvent>,
+    decks: &mut Decks,
+) -> BTreeSet<PathBuf> {
+    let started = Instant::now();
+    let receive_next = || {
+        let may_wait = started.elapsed() <= DEBOUNCE_MAX;
+        may_wait.then(|| events.recv_timeout(DEBOUNCE).ok())?
+    };
 
-    while let Some(one) = wake {
-        match one {
-            Wake::Changed(folder, open) => drop(changed.insert(folder, open)),
-            Wake::Built(folder, built) => {
-                let deck = decks.entry(folder.clone()).or_default();
-                deck.on_built(&folder, *built);
-                let open = deck.open.clone();
-                changed.entry(folder).or_insert(open);
-            }
+    let mut folders = BTreeSet::new();
+    for event in std::iter::once(first).chain(std::iter::from_fn(receive_next)) {
+        let (CheckEvent::FilesChanged(folder, _) | CheckEvent::SearchFinished(folder, _)) = &event;
+        folders.insert(folder.clone());
+        let deck = decks.entry(folder.clone()).or_default();
+        match event {
+            CheckEvent::FilesChanged(_, open_files) => deck.open_files = open_files,
+            CheckEvent::SearchFinished(_, outcome) => deck.workspace.finish_search(outcome),
         }
-
-        let is_long = begun.elapsed() > BURST_MAX;
-        wake = if is_long {
-            None
-        } else {
-            wakes.recv_timeout(QUIET).ok()
-        };
     }
-    changed
+    folders
 }
 
-/// What we know about a deck.
+/// A deck of which the editor has opened a file.
 #[derive(Default)]
 struct CheckedDeck {
-    open: OpenFiles,
-    /// The inputs of the last check.
-    seen: Option<Inputs>,
-    rebuilding: Rebuilding,
+    open_files: OpenFiles,
+    workspace: Workspace,
+    search_thread: SearchThread,
     diagnostics: Diagnostics,
-    /// The files about which the editor has been told something.
-    told: BTreeSet<String>,
+    /// The addresses of the files for which the editor currently shows diagnostics.
+    uris_with_diagnostics: BTreeSet<String>,
 }
 
 impl CheckedDeck {
-    fn check(&mut self, options: &Options, folder: &Path, open: &OpenFiles, wake: &Sender<Wake>) {
-        self.open = open.clone();
+    fn check(&mut self, options: &Options, folder: &Path, sender: &Sender<CheckEvent>) {
         // A folder that cannot be read may be readable again after the next change.
-        let Ok(mut deck) = open.whole_deck(options, folder) else {
+        let Ok(mut inputs) = self.open_files.whole_deck(options, folder) else {
             return;
         };
+        inputs.extras.advice = true;
+        self.workspace.set_inputs(inputs);
 
-        self.diagnostics = Diagnostics::new();
-        let files = &deck.content.files;
-        let is_ours = |name: &String| name == "deck.toml" || name.starts_with("slides.");
-        if !files.keys().any(is_ours) {
-            self.diagnostics = alone(&deck);
+        let mut names = self.workspace.inputs().content.files.keys();
+        if !names.any(|name| name == SETTINGS_FILE || name.starts_with("slides.")) {
+            self.diagnostics = check_standalone_protocols(self.workspace.inputs());
             return;
         }
 
-        deck.extras = Extras {
-            advice: true,
-            ..Extras::default()
-        };
-        let (wake, folder) = (wake.clone(), folder.to_path_buf());
-        let built = self.rebuilding.build(deck, move |built| {
-            let _ = wake.send(Wake::Built(folder, Box::new(built)));
-        });
-
-        self.diagnostics = built.diagnostics;
-        self.seen = Some(built.inputs);
-    }
-
-    /// Takes a complete build. Its results are stored beside the deck, unless they are about a text
-    /// that has not been saved.
-    fn on_built(&mut self, folder: &Path, built: Built) {
-        if let Some(site) = &built.site
-            && files::is_saved(folder, &built.inputs)
+        let build = self.workspace.rebuild();
+        self.diagnostics = build.diagnostics;
+        // Results about unsaved text would replace those that a build of the saved files needs.
+        if let Some(cache) = &build.new_search_cache
+            && files::is_saved(folder, &build.inputs)
         {
-            files::keep(folder, &built.inputs.checks, &site.checks);
+            files::keep(folder, &self.workspace.inputs().checks, cache);
         }
-        self.rebuilding.end(built);
+
+        let (sender, folder) = (sender.clone(), folder.to_path_buf());
+        let on_finish = move |it| drop(sender.send(CheckEvent::SearchFinished(folder, it)));
+        let job = self.workspace.search_job();
+        self.search_thread.set_job(job, on_finish);
     }
 
-    /// Tells the editor what is wrong in each file, and what no longer is.
-    fn publish(&mut self, folder: &Path, open: &OpenFiles, editor: &impl Fn(Message)) {
-        let mut files = diagnostics_by_uri(&self.diagnostics, open);
-        // A file about which there is nothing more to say must hear that, too.
-        let told = std::mem::take(&mut self.told).into_iter();
-        for uri in told.chain(open.uris(folder)) {
+    fn publish_diagnostics(&mut self, folder: &Path, send_to_editor: &impl Fn(Message)) {
+        let mut files = diagnostics_by_uri(&self.diagnostics, &self.open_files);
+        // An editor shows the diagnostics of a file until it gets an empty list for it.
+        let previous = std::mem::take(&mut self.uris_with_diagnostics).into_iter();
+        for uri in previous.chain(self.open_files.uris(folder)) {
             files.entry(uri).or_default();
         }
 
         for (uri, diagnostics) in files {
             if !diagnostics.is_empty() {
-                self.told.insert(uri.clone());
+                self.uris_with_diagnostics.insert(uri.clone());
             }
-            editor(diagnostics_notification(uri, diagnostics).into());
+            send_to_editor(diagnostics_notification(uri, diagnostics).into());
         }
     }
 }
 
-/// The mistakes in protocols that belong to no deck.
-fn alone(deck: &Inputs) -> Diagnostics {
-    let names = deck
-        .content
-        .files
-        .keys()
-        .filter(|name| name.ends_with(".protocol"));
-    let sources = names.filter_map(|name| text(deck, name));
+/// Returns the errors in the protocols of a folder that is no deck.
+fn check_standalone_protocols(inputs: &Inputs) -> Diagnostics {
+    let names = inputs.content.files.keys();
+    let names = names.filter(|name| name.ends_with(".protocol"));
+    let sources = names.filter_map(|name| text(inputs, name));
     sources
         .filter_map(|source| protocol::read(&source).err())
         .flatten()

@@ -49,7 +49,7 @@ pub fn serve(options: &Options) -> Result<(), Failure> {
             }
             Message::Notification(notification) => {
                 for deck in files.apply_notification(notification) {
-                    checker.check(&deck, &files);
+                    checker.schedule_check(&deck, &files);
                 }
             }
             Message::Response(_) => {}

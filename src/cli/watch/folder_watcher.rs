@@ -6,7 +6,7 @@
 //! (on some mounted folders, for example) regular polling is enough.
 
 use crate::cli::watch::save::EditorRequest;
-use crate::cli::watch::search::Built;
+use crate::workspace::rebuild::SearchOutcome;
 use notify::event::{AccessKind, AccessMode};
 use notify::{Event, EventKind, RecommendedWatcher, RecursiveMode, Watcher};
 use std::path::{Path, PathBuf};
@@ -28,8 +28,8 @@ pub enum WatchEvent {
     Files,
     /// Somebody edits the deck on one of its pages.
     EditorRequest(EditorRequest),
-    /// A complete build has finished in the background.
-    Built(Box<Built>),
+    /// The search job has finished.
+    SearchFinished(SearchOutcome),
     /// The user wants to stop watching.
     Stop,
 }

@@ -1,27 +1,27 @@
-//! Rebuilds a deck whenever its files change, serves it, and keeps the output folder up to date.
-//! There is one build at a time, and changes during a build lead to one more build.
+//! Hosts a [`Workspace`] for `synod watch`: feeds it the files whenever they change, serves its
+//! builds, and keeps the output folder up to date. There is one build at a time, and changes during
+//! a build lead to one more build.
 //!
-//! The slides that are open are made and served first. That way, an author does not wait for all
-//! the other pages.
+//! The open slides are rendered and served first, so the author does not wait for the other pages.
 
 mod folder_watcher;
 mod save;
-pub mod search;
 pub mod serve;
 
 use crate::cli::arguments::{Options, WatchOptions};
+use crate::cli::search_thread::SearchThread;
 use crate::cli::trace_deck::TraceDeck;
 use crate::cli::watch::folder_watcher::{FolderWatcher, WatchEvent};
 use crate::cli::watch::save::EditorRequest;
-use crate::cli::watch::search::{Built, Rebuilding};
 use crate::cli::watch::serve::Server;
 use crate::cli::{Failure, disk, draw, files, open_page, output, previews, say, write};
 use crate::diagnostic::shown::shown;
-use crate::diagnostic::{Diagnostic, Diagnostics, counted, report};
-use crate::site::preview::PreviewCache;
+use crate::diagnostic::{Diagnostic, counted, report};
+use crate::page::talk;
 use crate::site::{Extras, Folder, Inputs, Site};
 use crate::workspace::Workspace;
 use crate::workspace::live::LiveDeck;
+use crate::workspace::rebuild::{Build, ErrorReport};
 use crate::workspace::starter::Lesson;
 use serde_json::json;
 use std::path::PathBuf;
@@ -30,22 +30,19 @@ use std::sync::mpsc::Sender;
 use std::time::{Duration, Instant};
 
 /// How long a file may be missing, empty or truncated before we assume that the author intended it.
-const UNFINISHED_MAX: Duration = Duration::from_millis(400);
-/// How often to look at such a file.
-const UNFINISHED: Duration = Duration::from_millis(20);
+const PARTIAL_WRITE_TIMEOUT: Duration = Duration::from_millis(400);
+/// How often to read such a file again.
+const PARTIAL_WRITE_INTERVAL: Duration = Duration::from_millis(20);
 
 /// How long a browser can load an open slide before the whole build begins. With few cores, both
 /// would slow each other down.
 const HEAD_START: Duration = Duration::from_millis(60);
 
-/// The first port to try, unless somebody asks for another one.
-pub const PORT: u16 = 4680;
-
 /// How often to retry writing the output after a failure.
-const AGAIN: Duration = Duration::from_secs(1);
+const WRITE_RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
-/// Watches until it is interrupted. If the deck tells a trace, `trace_deck` writes it again when
-/// the trace changes. Authors can take slides from `lessons`.
+/// Watches a deck until the user interrupts it. If the deck is generated from a trace, `trace_deck`
+/// regenerates it when the trace changes. Authors can copy slides from `lessons`.
 pub fn watch(
     options: &Options,
     watch_options: &WatchOptions,
@@ -55,7 +52,7 @@ pub fn watch(
     watch_and_notify(options, watch_options, trace_deck, lessons, |_| {})
 }
 
-/// The same as [`watch`], and calls `on_serving` with the address once the deck is served there.
+/// Works like [`watch`], and calls `on_serving` with the address once the deck is served there.
 pub fn watch_and_notify(
     options: &Options,
     watch_options: &WatchOptions,
@@ -64,44 +61,38 @@ pub fn watch_and_notify(
     on_serving: impl FnOnce(&str),
 ) -> Result<(), Failure> {
     output::apart(&options.out, &[&options.content, options.templates()])?;
-    let told = trace_deck
+    let trace_files = trace_deck
         .as_ref()
         .map(TraceDeck::files)
         .unwrap_or_default();
 
     // Another command may add the speaker's notes to the output folder.
-    let mut places = vec![
+    let mut paths = vec![
         options.content.as_path(),
         options.templates(),
         options.out.as_path(),
     ];
-    places.extend(told.iter().map(PathBuf::as_path));
+    paths.extend(trace_files.iter().map(PathBuf::as_path));
 
-    let (mut changes, wake) = FolderWatcher::new(&places, watch_options.poll);
-    let server = Server::start(watch_options.port, wake.clone())?;
+    let (mut watcher, event_sender) = FolderWatcher::new(&paths, watch_options.poll);
+    let server = Server::start(watch_options.port, event_sender.clone())?;
     let address = format!("http://127.0.0.1:{}/", server.port);
 
-    let extras = Extras {
-        notes: watch_options.notes,
-        advice: true,
-        ..Extras::default()
-    };
     let mut watch = Watch {
         options,
+        always_includes_notes: watch_options.notes,
         trace_deck,
-        extras,
-        server,
-        wake,
-        seen: None,
-        ahead: PreviewCache::default(),
-        rebuilding: Rebuilding::default(),
-        unwritten: None,
-        good: Arc::default(),
-        warnings: Vec::new(),
         workspace: Workspace::new(lessons),
+        search_thread: SearchThread::default(),
+        server,
+        event_sender,
+        last_read: None,
+        write_failure: None,
+        last_good_deck: Arc::default(),
+        printed_warnings: Vec::new(),
     };
 
-    watch.look();
+    watch.check_for_changes();
     let _ = say(
         options,
         &format!("watching {}; {address}\n", options.content.display()),
@@ -113,12 +104,12 @@ pub fn watch_and_notify(
     on_serving(&address);
 
     loop {
-        match changes.wait_for_event() {
-            WatchEvent::Files => watch.look(),
-            WatchEvent::EditorRequest(question) => watch.answer(question),
-            WatchEvent::Built(built) => {
-                watch.rebuilding.end(*built);
-                watch.build();
+        match watcher.wait_for_event() {
+            WatchEvent::Files => watch.check_for_changes(),
+            WatchEvent::EditorRequest(request) => watch.handle_editor_request(request),
+            WatchEvent::SearchFinished(outcome) => {
+                watch.workspace.finish_search(outcome);
+                watch.rebuild();
             }
             WatchEvent::Stop => return Ok(()),
         }
@@ -127,240 +118,221 @@ pub fn watch_and_notify(
 
 struct Watch<'a> {
     options: &'a Options,
-    /// What writes the deck, if it tells a trace.
+    always_includes_notes: bool,
+    /// The generator of the deck, if it shows a trace.
     trace_deck: Option<TraceDeck>,
-    extras: Extras,
-    server: Server,
-    wake: Sender<WatchEvent>,
-    /// The result of the last read: the inputs, or a system error.
-    seen: Option<Result<Inputs, String>>,
-    ahead: PreviewCache,
-    rebuilding: Rebuilding,
-    /// If the last build could not be written, the reason and the time of the attempt.
-    unwritten: Option<(String, Instant)>,
-    /// The last deck without mistakes …
-    good: Arc<LiveDeck>,
-    /// … and the warnings about it.
-    warnings: Vec<Warning>,
     workspace: Workspace,
+    search_thread: SearchThread,
+    server: Server,
+    event_sender: Sender<WatchEvent>,
+    /// Whether the files could be read last time. `None` at first, and while the trace has errors.
+    last_read: Option<Result<(), String>>,
+    /// The reason and the time, if the last build could not be written.
+    write_failure: Option<(String, Instant)>,
+    /// The last whole build without errors. A preview may turn out to be part of a failing one.
+    last_good_deck: Arc<LiveDeck>,
+    printed_warnings: Vec<WarningKey>,
 }
 
-/// A warning as its author recognizes it, even if lines have been added above it: the message, and
-/// the text that it is about.
-type Warning = (String, String);
+/// Identifies a warning even if lines are added above it: its message, and the text of its span.
+type WarningKey = (String, String);
 
 impl Watch<'_> {
-    /// Reads the deck, and builds it if anything is new.
-    fn look(&mut self) {
+    /// Reads the deck, and rebuilds it if it has changed.
+    fn check_for_changes(&mut self) {
         if let Some(trace_deck) = &mut self.trace_deck {
-            let is_new = trace_deck.follow();
+            let has_changed = trace_deck.follow();
             if !trace_deck.mistakes.is_empty() {
-                self.seen = None;
-                let mistakes = trace_deck.mistakes.clone();
-                if is_new {
-                    self.fail(&mistakes, None);
+                self.last_read = None;
+                let errors = trace_deck.mistakes.clone();
+                if has_changed {
+                    self.show_error_message(&errors);
                 }
                 return;
             }
         }
 
-        // The trace is fine, so the deck that tells it can be read.
-        let now = self.read_finished();
-        let is_new = self.seen.as_ref().map(parts_of) != Some(parts_of(&now));
-        self.seen = Some(now);
-        if !is_new {
-            // There is no event when the output folder becomes writable again, so we retry.
-            let unwritten = self.unwritten.as_ref();
-            if unwritten.is_some_and(|(_, tried)| tried.elapsed() > AGAIN) {
-                self.build();
-            }
-            return;
-        }
+        let read = self.read_complete_inputs();
+        let read = read.map(|inputs| self.workspace.set_inputs(inputs));
+        let has_changed = self.last_read.as_ref() != Some(&read)
+            || read.is_ok() && self.workspace.needs_rebuild();
+        self.last_read = Some(read);
 
-        self.unwritten = None;
-        self.show_open();
-        self.build();
+        if has_changed {
+            self.write_failure = None;
+            self.preview_open_slides();
+            self.rebuild();
+        } else if let Some((_, time)) = &self.write_failure
+            && time.elapsed() > WRITE_RETRY_INTERVAL
+        {
+            // There is no event when the output folder becomes writable again.
+            self.rebuild();
+        }
     }
 
-    /// Serves the slides that are open, as they are in what was read last.
-    fn show_open(&mut self) {
-        let Some(Ok(inputs)) = &self.seen else { return };
-        let inputs = self.rebuilding.without_waiting(inputs.clone());
-        let slides = self
-            .ahead
-            .render_slides(&inputs, &self.server.open_slides());
-
-        if let Some(deck) = self.server.live_deck().with(&slides) {
+    fn preview_open_slides(&mut self) {
+        if self.last_read != Some(Ok(())) {
+            return;
+        }
+        let preview = self.workspace.preview_slides(&self.server.open_slides());
+        if let Some(deck) = self.server.live_deck().with_preview(&preview) {
             self.server.publish(deck);
             std::thread::sleep(HEAD_START);
         }
     }
 
-    /// Answers a question of a page where the deck is edited, and shows what has changed.
-    fn answer(&mut self, EditorRequest { body, reply }: EditorRequest) {
-        let (answer, has_changed) = match self.read() {
-            Ok(deck) => {
-                let write = &mut |files: &[_]| save::save_files(self.options, files);
-                self.workspace.set_inputs(deck);
-                self.workspace.handle_request(&body, write)
+    fn handle_editor_request(&mut self, EditorRequest { body, reply }: EditorRequest) {
+        // Another program may have saved a file since the last event.
+        let (response, has_changed) = match self.read_inputs() {
+            Ok(inputs) => {
+                let save = &mut |files: &[_]| save::save_files(self.options, files);
+                self.workspace.set_inputs(inputs);
+                self.workspace.handle_request(&body, save)
             }
             Err(message) => (json!({ "cannot": message }), false),
         };
-        let _ = reply.send(answer);
+        let _ = reply.send(response);
         if has_changed {
-            self.look();
+            self.check_for_changes();
         }
     }
 
     /// Reads the deck. Waits a little if a file seems to be only partly written.
-    fn read_finished(&self) -> Result<Inputs, String> {
-        let began = Instant::now();
+    fn read_complete_inputs(&self) -> Result<Inputs, String> {
+        let started = Instant::now();
+        let before = self.workspace.inputs();
+        let looks_complete = |now: &Inputs| {
+            is_fully_written(&before.content, &now.content)
+                && is_fully_written(&before.templates, &now.templates)
+        };
         loop {
-            let now = self.read();
-            let before = self.seen.as_ref().and_then(|seen| seen.as_ref().ok());
-            let is_whole = before.is_none_or(|before| is_finished(before, &now));
-            if is_whole || began.elapsed() > UNFINISHED_MAX {
+            let now = self.read_inputs();
+            let is_complete =
+                self.last_read != Some(Ok(())) || now.as_ref().is_ok_and(looks_complete);
+            if is_complete || started.elapsed() > PARTIAL_WRITE_TIMEOUT {
                 return now;
             }
-
-            std::thread::sleep(UNFINISHED);
+            std::thread::sleep(PARTIAL_WRITE_INTERVAL);
         }
     }
 
-    fn read(&self) -> Result<Inputs, String> {
-        let read = files::read(self.options);
-        let mut inputs = read.map_err(Failure::into_message)?;
+    fn read_inputs(&self) -> Result<Inputs, String> {
+        let mut inputs = files::read(self.options).map_err(Failure::into_message)?;
         inputs.extras = Extras {
-            notes: self.extras.notes || has_notes(self.options),
+            notes: self.always_includes_notes || output_has_notes(self.options),
             single: output::has_single(&self.options.out),
-            ..self.extras
+            advice: true,
         };
         Ok(inputs)
     }
 
-    /// Builds what was read last, and shows the result. If searches are left for later, the build
-    /// that follows them in the background has the last word.
-    fn build(&mut self) {
+    /// Builds the files that were read last, publishes the result, and starts pending searches.
+    fn rebuild(&mut self) {
         let started = Instant::now();
-        let before = self.unwritten.take().map(|(message, _)| message);
-        let inputs = match &self.seen {
-            Some(Ok(inputs)) => inputs.clone(),
-            Some(Err(message)) => {
-                return self.fail(&format!("error: {}\n", shown(message)), None);
-            }
+        let last_failure = self.write_failure.take().map(|(message, _)| message);
+        match &self.last_read {
+            Some(Ok(())) => {}
+            Some(Err(message)) => return self.show_system_error(message),
             None => return,
-        };
+        }
 
-        let (stored, wake) = (inputs.checks.clone(), self.wake.clone());
-        let built = self.rebuilding.build(inputs, move |built| {
-            let _ = wake.send(WatchEvent::Built(Box::new(built)));
-        });
+        let mut build = self.workspace.rebuild();
+        let sender = self.event_sender.clone();
+        let on_finish = move |outcome| drop(sender.send(WatchEvent::SearchFinished(outcome)));
+        let job = self.workspace.search_job();
+        self.search_thread.set_job(job, on_finish);
 
-        let Built {
-            site: Some(mut site),
-            diagnostics,
-            unsearched,
-            ..
-        } = built
-        else {
-            let mut scenes = built.diagnostics.iter().filter_map(|it| it.scene.clone());
-            return self.fail(&report::render(&built.diagnostics), scenes.next());
-        };
+        if let Some(errors) = build.error_report() {
+            draw(&report::render(&build.diagnostics));
+            return self.server.publish(self.last_good_deck.with_errors(errors));
+        }
+        let mut site = build.site.take().expect("there are no errors");
 
-        self.warn(&diagnostics);
-        let added = previews::add(self.options, &mut site, false);
-        if let Err(failure) = added.and_then(|()| self.write(&site, &diagnostics, started)) {
-            let message = failure.into_message();
-            if before.as_ref() != Some(&message) {
-                self.fail(&format!("error: {}\n", shown(&message)), None);
+        self.print_new_warnings(&build.diagnostics);
+        let published = previews::add(self.options, &mut site, false)
+            .and_then(|()| self.write_and_serve(&site, &build, started));
+        match published {
+            Ok(()) => self.conclude_searches(&build),
+            Err(failure) => {
+                let message = failure.into_message();
+                if last_failure.as_ref() != Some(&message) {
+                    self.show_system_error(&message);
+                }
+                self.write_failure = Some((message, Instant::now()));
             }
-            self.unwritten = Some((message, Instant::now()));
-            return;
         }
-
-        let mut news = String::new();
-        if unsearched > 0 {
-            let searches = if unsearched == 1 {
-                "search"
-            } else {
-                "searches"
-            };
-            news = format!("{unsearched} {searches} left, in the background\n");
-        } else if site.checks != stored {
-            files::keep(&self.options.content, &stored, &site.checks);
-            news = "all searches are done: nothing is broken\n".to_string();
-        }
-
-        let _ = say(self.options, &news);
     }
 
-    /// Shows the warnings that the author has not seen yet.
-    fn warn(&mut self, diagnostics: &[Diagnostic]) {
-        let warnings = diagnostics.iter().map(warning).collect();
-        let known = std::mem::replace(&mut self.warnings, warnings);
+    /// Prints how many searches are pending, or saves their results if all are done.
+    fn conclude_searches(&self, build: &Build) {
+        let message = match (build.pending_searches, &build.new_search_cache) {
+            (0, None) => return,
+            (0, Some(cache)) => {
+                let saved = &self.workspace.inputs().checks;
+                files::keep(&self.options.content, saved, cache);
+                "all searches are done: nothing is broken\n".to_string()
+            }
+            (1, _) => "1 search left, in the background\n".to_string(),
+            (count, _) => format!("{count} searches left, in the background\n"),
+        };
+        let _ = say(self.options, &message);
+    }
 
-        let is_new = |one: &&Diagnostic| !known.contains(&warning(one));
-        let new: Vec<Diagnostic> = diagnostics.iter().filter(is_new).cloned().collect();
+    fn print_new_warnings(&mut self, warnings: &[Diagnostic]) {
+        let keys = warnings.iter().map(warning_key).collect();
+        let printed = std::mem::replace(&mut self.printed_warnings, keys);
+
+        let is_new = |warning: &&Diagnostic| !printed.contains(&warning_key(warning));
+        let new: Vec<Diagnostic> = warnings.iter().filter(is_new).cloned().collect();
         draw(&report::render(&new));
     }
 
-    /// Writes the site to disk, and then serves it.
-    fn write(
+    fn write_and_serve(
         &mut self,
         site: &Site,
-        warnings: &Diagnostics,
+        build: &Build,
         started: Instant,
     ) -> Result<(), Failure> {
-        let options = self.options;
-        let changes = write(options, site)?;
-        self.good = Arc::new(self.server.live_deck().next(site, warnings));
-        self.server.publish(self.good.clone());
+        let changes = write(self.options, site)?;
+        let served = self.server.live_deck();
+        self.last_good_deck = Arc::new(served.with_site(site, &build.inputs, &build.diagnostics));
+        self.server.publish(self.last_good_deck.clone());
 
         let written = counted(changes.written.len(), "file");
         let removed = changes.removed.len();
         let ms = started.elapsed().as_secs_f64() * 1000.0;
-        let news = format!("{written} written, {removed} removed, {ms:.0} ms\n");
-        let _ = say(options, &news);
+        let summary = format!("{written} written, {removed} removed, {ms:.0} ms\n");
+        let _ = say(self.options, &summary);
         Ok(())
     }
 
-    /// Shows mistakes in the terminal and in open pages. The last good deck is still served.
-    /// One of them may have a scene that shows it.
-    fn fail(&self, messages: &str, scene: Option<String>) {
-        draw(messages);
-        self.server.publish(self.good.mistaken(messages, scene));
+    fn show_system_error(&self, message: &str) {
+        self.show_error_message(&format!("error: {}\n", shown(message)));
+    }
+
+    /// Shows a message in the terminal and on open pages. The last good deck is still served.
+    fn show_error_message(&self, message: &str) {
+        draw(message);
+        let errors = ErrorReport::from_message(message);
+        self.server.publish(self.last_good_deck.with_errors(errors));
     }
 }
 
-fn warning(Diagnostic { message, place, .. }: &Diagnostic) -> Warning {
-    let about = &place.source.text[place.range.clone()];
-    (message.clone(), about.to_string())
+fn warning_key(warning: &Diagnostic) -> WarningKey {
+    let text = &warning.place.source.text[warning.place.range.clone()];
+    (warning.message.clone(), text.to_string())
 }
 
-/// Whether the pages in the output folder have the speaker's notes, because the last build included
-/// them. Then so does the next one.
-fn has_notes(options: &Options) -> bool {
-    let page = disk::read_output(&options.out.join("present.html"))
-        .ok()
-        .flatten()
-        .unwrap_or_default();
-    String::from_utf8_lossy(&page).contains("\"hasNotes\":true")
+/// Returns whether the last command that wrote the output folder included the speaker's notes. Then
+/// so does the next build. `.synod` only lists names and checksums, so the page itself has to tell.
+fn output_has_notes(options: &Options) -> bool {
+    let page = disk::read_output(&options.out.join("present.html"));
+    talk::includes_notes(&page.ok().flatten().unwrap_or_default())
 }
 
-/// Everything on which the pages depend, or why it could not be read.
-fn parts_of(seen: &Result<Inputs, String>) -> Result<(&Folder, &Folder, Extras), &String> {
-    seen.as_ref()
-        .map(|inputs| (&inputs.content, &inputs.templates, inputs.extras))
-}
-
-/// Whether no file seems to be only partly written. Compared with `before`, no file may have
-/// disappeared, become empty, or lost the line ending at its end.
-fn is_finished(before: &Inputs, now: &Result<Inputs, String>) -> bool {
-    let Ok(now) = now else { return false };
-    is_whole(&before.content, &now.content) && is_whole(&before.templates, &now.templates)
-}
-
-fn is_whole(before: &Folder, now: &Folder) -> bool {
+/// Returns whether no file seems to be in the middle of a save: compared with `before`, none has
+/// disappeared, become empty, or lost its final line break.
+fn is_fully_written(before: &Folder, now: &Folder) -> bool {
     before.files.iter().all(|(name, bytes)| {
         let now = now.files.get(name).map_or(&[][..], Vec::as_slice);
         bytes.is_empty() || !now.is_empty() && (!bytes.ends_with(b"\n") || now.ends_with(b"\n"))

@@ -3,7 +3,7 @@
 use crate::cli::Failure;
 use crate::cli::watch::folder_watcher::WatchEvent;
 use crate::cli::watch::save::EditorRequest;
-use crate::workspace::live::{self, LiveDeck, SCRIPTS};
+use crate::workspace::live::{self, EDITOR_SCRIPTS, LiveDeck};
 use axum::Router;
 use axum::body::to_bytes;
 use axum::extract::{Request, State};
@@ -12,7 +12,6 @@ use axum::middleware::{Next, from_fn};
 use axum::response::sse::{Event, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
-use std::convert::Infallible;
 use std::fmt::Display;
 use std::net::{Ipv4Addr, TcpListener};
 use std::sync::mpsc::Sender;
@@ -53,7 +52,7 @@ impl OpenSlides {
     }
 
     fn mark_served(&self, path: &str) {
-        let Some(name) = live::slide(path) else {
+        let Some(name) = live::slide_page_name(path) else {
             return;
         };
 
@@ -236,7 +235,7 @@ fn is_loopback_host(host: &str) -> bool {
 
 async fn stream_status(State(state): State<ServerState>) -> impl IntoResponse {
     let events = WatchStream::new(state.deck_updates)
-        .map(|deck| Ok::<_, Infallible>(Event::default().data(deck.news())));
+        .map(|deck| serde_json::to_string(&deck.status()).map(|json| Event::default().data(json)));
     // A server in between that compresses what it passes on would keep the events for itself.
     let headers = [(header::CACHE_CONTROL, "no-cache, no-transform")];
     (headers, Sse::new(events).keep_alive(KeepAlive::default()))
@@ -245,7 +244,7 @@ async fn stream_status(State(state): State<ServerState>) -> impl IntoResponse {
 /// Serves a page or a script by its name. Nothing else is available.
 async fn serve_page(State(state): State<ServerState>, request: Request) -> Response {
     let path = request.uri().path().trim_start_matches('/');
-    if let Some((_, script)) = SCRIPTS.iter().find(|(name, _)| *name == path) {
+    if let Some((_, script)) = EDITOR_SCRIPTS.iter().find(|(name, _)| *name == path) {
         return text_response("text/javascript; charset=utf-8", (*script).to_string());
     }
 
@@ -255,7 +254,7 @@ async fn serve_page(State(state): State<ServerState>, request: Request) -> Respo
     let token = if is_page { &state.token } else { "" };
 
     let deck = state.deck_updates.borrow().clone();
-    match deck.page(path, request.uri().query(), token) {
+    match deck.render_page(path, request.uri().query(), token) {
         Some(page) => {
             state.open.mark_served(path);
             text_response("text/html; charset=utf-8", page)

@@ -1,0 +1,62 @@
+//! Runs the search job of a workspace on a thread, for `synod watch` and the language server.
+
+use crate::workspace::rebuild::{JobId, SearchJob, SearchOutcome};
+use std::ops::ControlFlow;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+/// Runs at most one search job at a time, and cancels it when dropped.
+#[derive(Default)]
+pub struct SearchThread {
+    job: Option<JobId>,
+    is_cancelled: Arc<AtomicBool>,
+}
+
+impl SearchThread {
+    /// Makes `job` the one that is running, and cancels any other. Unless it is cancelled in turn,
+    /// a job that this call starts passes its outcome to `on_finish`.
+    pub fn set_job(
+        &mut self,
+        job: Option<&SearchJob>,
+        on_finish: impl FnOnce(SearchOutcome) + Send + 'static,
+    ) {
+        let id = job.map(|job| job.id);
+        if id == self.job {
+            return;
+        }
+        *self = SearchThread {
+            job: id,
+            is_cancelled: Arc::default(),
+        };
+
+        let Some(job) = job.cloned() else { return };
+        let is_cancelled = Arc::clone(&self.is_cancelled);
+        std::thread::spawn(move || {
+            let outcome = run_job(&job, &is_cancelled);
+            if !is_cancelled.load(Ordering::Relaxed) {
+                on_finish(outcome);
+            }
+        });
+    }
+}
+
+impl Drop for SearchThread {
+    fn drop(&mut self) {
+        self.is_cancelled.store(true, Ordering::Relaxed);
+    }
+}
+
+fn run_job(job: &SearchJob, is_cancelled: &AtomicBool) -> SearchOutcome {
+    let run = AssertUnwindSafe(|| {
+        job.run(&mut |_| {
+            if is_cancelled.load(Ordering::Relaxed) {
+                ControlFlow::Break(())
+            } else {
+                ControlFlow::Continue(())
+            }
+        })
+    });
+    // The panic hook has already printed the details.
+    catch_unwind(run).unwrap_or_else(|_| job.panic_outcome())
+}
