@@ -62,7 +62,7 @@ impl Answer {
 }
 
 /// Parses the table of one answer.
-pub(super) fn parse_answer(mut keys: Keys<'_>) -> Option<WrittenAnswer> {
+pub(crate) fn parse_answer(mut keys: Keys<'_>) -> Option<WrittenAnswer> {
     let reader = keys.reader;
     let place = keys.place().clone();
     let say = keys.string("say");
@@ -95,7 +95,7 @@ pub(super) fn parse_answer(mut keys: Keys<'_>) -> Option<WrittenAnswer> {
 
 /// Resolves the claims and conditions of answers against the protocol. Returns `None` after errors,
 /// which go to `reader`.
-pub(super) fn resolve_answers(
+pub(crate) fn resolve_answers(
     raw: &[WrittenAnswer],
     program: &Program,
     reader: &Reader,

@@ -12,7 +12,7 @@ pub const MOVE_MS: u32 = 1_000;
 
 impl Play {
     /// Stores the result of the search for a shortest solution.
-    pub(super) fn store_dare_solution(&mut self, run: Option<&[Move]>, result: &SearchResult) {
+    pub(crate) fn store_dare_solution(&mut self, run: Option<&[Move]>, result: &SearchResult) {
         let SearchResult {
             states, complete, ..
         } = *result;

@@ -65,7 +65,7 @@ fn seeded_permutation(count: usize, seed: &str) -> Vec<usize> {
 
 impl Play {
     /// Returns the world at the end of the story.
-    pub(super) fn world_after_story(&self) -> World {
+    pub(crate) fn world_after_story(&self) -> World {
         let mut world = self.opening.clone();
         for event in self.story.events() {
             // This cannot fail: the same steps have been applied when the story was built.
@@ -76,7 +76,7 @@ impl Play {
 
     /// Decides which answer is right, and reports an error unless that is exactly one. `results`
     /// has the finished searches for the claims that answers depend on.
-    pub(super) fn judge_answers(
+    pub(crate) fn judge_answers(
         &mut self,
         results: &[(ClaimId, SearchResult)],
         diagnostics: &mut Diagnostics,

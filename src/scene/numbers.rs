@@ -20,7 +20,7 @@ const COMBINATIONS_MAX: usize = 30;
 pub type Combination = Vec<(Placed<String>, u32)>;
 
 /// Resolves the numbers that readers may change. Errors go to `reader`.
-pub(super) fn resolve_numbers(
+pub(crate) fn resolve_numbers(
     raw: &RawScene,
     play: &Play,
     cast: &Cast,
@@ -103,7 +103,7 @@ fn resolve_number(
 
 /// Builds a variant of the scene for each combination of its numbers. The first one that cannot be
 /// built is reported to `reader`.
-pub(super) fn build_number_variants(
+pub(crate) fn build_number_variants(
     scene: &Scene,
     build_scene: impl Fn(&Combination, &Reader) -> Option<Scene>,
     reader: &Reader,
@@ -163,7 +163,7 @@ fn all_combinations(numbers: &[Number]) -> Vec<Combination> {
 }
 
 /// Returns the variant of a scene that has the numbers of a combination, and its cast.
-pub(super) fn apply_combination(
+pub(crate) fn apply_combination(
     combination: &Combination,
     raw: &RawScene,
     cast: &Cast,

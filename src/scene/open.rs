@@ -35,7 +35,7 @@ use std::sync::Arc;
 
 /// The parts of a deck that its scenes depend on.
 #[derive(Clone, Copy)]
-pub(super) struct DeckContext<'a> {
+pub(crate) struct DeckContext<'a> {
     /// The deck's protocols.
     pub protocols: &'a Protocols,
     /// The words of its language.
@@ -46,7 +46,7 @@ pub(super) struct DeckContext<'a> {
 
 /// Resolves the keys of one scene against its protocol.
 #[derive(Clone, Copy)]
-pub(super) struct PlayResolver<'a> {
+pub(crate) struct PlayResolver<'a> {
     /// The keys of the scene.
     pub raw: &'a RawScene,
     /// The value of its key `protocol`.
@@ -201,7 +201,7 @@ impl PlayResolver<'_> {
             RawCast::Roles(_, roles) => &roles[..],
             _ => &[],
         };
-        for ((role, _), (Placed { place, .. }, _)) in cast.roles.iter().zip(raw_roles) {
+        for (Placed { value: role, place }, _) in raw_roles {
             if program.role(role).is_none() {
                 let message = format!("`{}` has no role `{role}`", self.protocol.value);
                 let all = program.roles.iter().map(|role| role.name.as_str());

@@ -52,7 +52,7 @@ pub fn open(scene: &mut Scene, play: Play, protocol_span: &Place, reader: &Reade
 
 impl Scene {
     /// Reserves space in its picture, and in those of its variants with other casts.
-    pub(super) fn reserve_space(&mut self) {
+    pub(crate) fn reserve_space(&mut self) {
         reserve_space_and_connect(self);
 
         let drawn = self.other_casts();

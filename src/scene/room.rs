@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The largest values and messages seen so far.
 #[derive(Default)]
-pub(super) struct ReservedSpace {
+pub(crate) struct ReservedSpace {
     /// By the index of the actor's role and the index of the register on its card.
     registers: BTreeMap<(usize, usize), WidestValue>,
     widest_messages: BTreeMap<(usize, usize), String>,

@@ -106,7 +106,7 @@ pub fn registers(play: &Play, world: &World, id: ActorId) -> Vec<ShownRegister> 
 }
 
 /// Returns the displayed registers of an actor, each with the text and the form of its value.
-pub(super) fn format_register_values<'a>(
+pub(crate) fn format_register_values<'a>(
     play: &'a Play,
     world: &'a World,
     id: ActorId,

@@ -22,7 +22,7 @@ pub struct Still {
 
 /// Lets a scene inherit from the picture that it continues. Messages, speech bubbles and highlights
 /// belong to one picture and are not inherited. Crashed actors are, unless the scene `lists_dead`.
-pub(super) fn inherit_picture(scene: &mut Scene, earlier: &Scene, index: usize, lists_dead: bool) {
+pub(crate) fn inherit_picture(scene: &mut Scene, earlier: &Scene, index: usize, lists_dead: bool) {
     scene.still.begins = Some(earlier.still.begins.unwrap_or(index));
     if !lists_dead {
         scene.dead.clone_from(&earlier.dead);
@@ -65,7 +65,7 @@ fn upsert_register(registers: &mut Vec<ShownRegister>, register: ShownRegister) 
 }
 
 /// Reserves the same space in all pictures of a series, so that no actor moves between them.
-pub(super) fn reserve_space_per_series(scenes: &mut [Scene]) {
+pub(crate) fn reserve_space_per_series(scenes: &mut [Scene]) {
     let mut spaces: BTreeMap<usize, ReservedSpace> = BTreeMap::new();
     for (index, scene) in scenes.iter().enumerate() {
         if scene.play.is_some() {

@@ -146,7 +146,7 @@ impl Play {
     }
 
     /// Finds a run for the author's story. Returns `None` after errors, which go to `reader`.
-    pub(super) fn solve_story(&mut self, story: &[WrittenBeat], reader: &Reader) -> Option<()> {
+    pub(crate) fn solve_story(&mut self, story: &[WrittenBeat], reader: &Reader) -> Option<()> {
         let has_find = self.find.is_some();
         let (beats, missing) = solve(story, self.stage(0), has_find, reader)?;
 
@@ -192,7 +192,7 @@ impl Play {
 
     /// Runs a demo, and narrates it with the sentences of the protocol. Returns `None` after
     /// errors, which go to `reader`.
-    pub(super) fn narrate_demo(
+    pub(crate) fn narrate_demo(
         &mut self,
         demo: &[(WrittenClick, Place)],
         reader: &Reader,

@@ -15,7 +15,7 @@ use crate::table::keyed::Placed;
 /// Returns a variant for each line that readers may switch, and the labels of those that need none
 /// because switching them restores the protocol. Unknown labels, and variants that cannot be built,
 /// are reported to `reader`.
-pub(super) fn build_switch_variants(
+pub(crate) fn build_switch_variants(
     raw: &RawScene,
     play: &Play,
     build_play: impl Fn(&RawScene, &Reader) -> Option<Play>,
@@ -118,7 +118,7 @@ fn resolve_switch_labels(raw: &RawScene, play: &Play, reader: &Reader) -> Vec<Pl
 
 /// Returns the labels of the lines that a scene lacks. Reports unknown labels, and warns about
 /// entries of `with` and `without` that change nothing.
-pub(super) fn resolve_omitted_labels(
+pub(crate) fn resolve_omitted_labels(
     program: &Program,
     protocol: &str,
     raw: &RawScene,
@@ -160,7 +160,7 @@ pub(super) fn resolve_omitted_labels(
 }
 
 /// Looks up a label in the protocol, and reports an error if there is none.
-pub(super) fn resolve_label(
+pub(crate) fn resolve_label(
     program: &Program,
     protocol: &str,
     label: &Placed<String>,

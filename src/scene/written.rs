@@ -44,7 +44,7 @@ impl Default for SearchBudget {
 }
 
 /// Warns about keys that have no effect with the other keys of a scene, or with its protocol.
-pub(super) fn warn_about_ignored_keys(raw: &RawScene, program: &Program, reader: &Reader) {
+pub(crate) fn warn_about_ignored_keys(raw: &RawScene, program: &Program, reader: &Reader) {
     if let Some(click) = raw.demo.first().filter(|_| !raw.story.is_empty()) {
         let message = "this scene has a `story`, so `demo` is ignored";
         reader.warning(&click.place, message, "remove one of them");
@@ -59,7 +59,7 @@ pub(super) fn warn_about_ignored_keys(raw: &RawScene, program: &Program, reader:
 }
 
 /// Returns the search budget, with defaults for what the scene does not set.
-pub(super) fn resolve_budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
+pub(crate) fn resolve_budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
     let mut budget = SearchBudget::default();
 
     for (name, number) in &raw.budget {
@@ -82,7 +82,7 @@ pub(super) fn resolve_budget(raw: &RawScene, reader: &Reader) -> SearchBudget {
 }
 
 /// Returns the value of each limit of the protocol, with the scene's overrides.
-pub(super) fn resolve_limits(raw: &RawScene, program: &Program, reader: &Reader) -> Vec<i32> {
+pub(crate) fn resolve_limits(raw: &RawScene, program: &Program, reader: &Reader) -> Vec<i32> {
     let mut limits: Vec<i32> = program.limits.iter().map(|(_, number)| *number).collect();
 
     for (name, number) in &raw.limits {
@@ -123,7 +123,7 @@ pub struct Find {
 }
 
 /// Returns the drive, and checks that the keys that need `network` have it.
-pub(super) fn resolve_drive(raw: &RawScene, program: &Program, reader: &Reader) -> Drive {
+pub(crate) fn resolve_drive(raw: &RawScene, program: &Program, reader: &Reader) -> Drive {
     let drive = raw.drive.as_ref();
     let is_network = drive.is_some_and(|drive| drive.value == "network");
 
@@ -210,7 +210,7 @@ fn may_hold_queued_message(role: &Role) -> bool {
 }
 
 /// Returns the faults that readers may cause.
-pub(super) fn resolve_faults(raw: &RawScene, program: &Program, reader: &Reader) -> FaultSet {
+pub(crate) fn resolve_faults(raw: &RawScene, program: &Program, reader: &Reader) -> FaultSet {
     let mut faults = FaultSet::default();
 
     for fault in &raw.faults {
@@ -243,7 +243,7 @@ pub(super) fn resolve_faults(raw: &RawScene, program: &Program, reader: &Reader)
 }
 
 /// Returns the timing for each seed. A scene without seeds has the seed 1.
-pub(super) fn resolve_timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
+pub(crate) fn resolve_timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
     if let Some(extra) = raw.seeds.get(SEEDS_MAX) {
         let message = format!("more than {SEEDS_MAX} seeds");
         reader.mistake(&extra.place, message, "keep only the interesting ones");
@@ -258,7 +258,7 @@ pub(super) fn resolve_timings(raw: &RawScene, reader: &Reader) -> Vec<Timing> {
 }
 
 /// Returns the run that `find` or `dare` asks for, and checks the keys that conflict with them.
-pub(super) fn resolve_run_query(
+pub(crate) fn resolve_run_query(
     raw: &RawScene,
     protocol: &str,
     program: &Program,
