@@ -11,7 +11,7 @@ use synod::protocol::conditions;
 use synod::protocol::program::Claim;
 use synod::scene::answer::RightIf;
 use synod::scene::play::Play;
-use synod::scene::random_runs::{RUNS, look_around};
+use synod::scene::random_runs::{RUNS, visit_random_run};
 use synod::scene::verdict::decides;
 use synod::simulation::chance::Stream;
 use synod::simulation::claims::holds_in;
@@ -32,7 +32,7 @@ fn moments(play: &Play) -> Vec<World> {
     }
     seen.reverse();
     for run in 0..RUNS {
-        look_around(play, run, |world| {
+        visit_random_run(play, run, |world| {
             if seen.len() < MOMENTS && !seen.iter().any(|it| it.actors == world.actors) {
                 seen.push(world.clone());
             }
