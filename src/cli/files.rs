@@ -1,4 +1,5 @@
-//! Turns folders into the inputs of a deck.
+//! Reads the inputs of a deck from the disk. [`crate::workspace::deck_files`] decides which files
+//! belong to it.
 
 use crate::cli::Failure;
 use crate::cli::arguments::Options;
@@ -18,13 +19,13 @@ use std::io::{self, ErrorKind};
 use std::path::{MAIN_SEPARATOR, Path};
 use walkdir::{DirEntry, WalkDir};
 
-/// The maximum size of a table, of the stored results of searches, and of an image, in bytes.
+/// The maximum size of a table, `scenes.toml`, the search cache or an image, in bytes.
 const LARGE_BYTES_MAX: u64 = 1 << 24;
 /// The maximum size of other hand-written files, in bytes.
 const TEXT_BYTES_MAX: u64 = 1 << 20;
-/// The maximum number of files and folders inside a folder, and the total size of the files in
-/// bytes.
+/// The maximum number of files and folders inside a folder.
 const ENTRIES_MAX: usize = 1_000;
+/// The maximum total size of the files inside a folder, in bytes.
 const BYTES_MAX: usize = image::TOTAL_BYTES_MAX;
 /// The maximum number of files and folders that are visited in search of nested images.
 const NESTED_ENTRIES_MAX: usize = 20_000;
@@ -32,8 +33,8 @@ const NESTED_ENTRIES_MAX: usize = 20_000;
 /// The maximum depth of a template: eight folders and the file.
 const TEMPLATE_DEPTH_MAX: usize = 9;
 
-/// The options for the deck in `folder`. That may also be the folder that `synod new` has made: it
-/// has the deck in `content`, and maybe templates beside it.
+/// Returns the options for the deck in `folder`. That may also be a project from `synod new`, with
+/// the deck in `content` and perhaps templates beside it.
 pub fn options_for(options: &Options, folder: &Path) -> Options {
     let inner = folder.join("content");
     let is_deck = |folder: &Path| folder.join(SETTINGS_FILE).is_file();
@@ -56,6 +57,7 @@ pub fn options_for(options: &Options, folder: &Path) -> Options {
 /// explicitly.
 pub fn read(options: &Options) -> Result<Inputs, Failure> {
     let mut inputs = texts(options)?;
+    // Images in the deck's folder and its direct subfolders have to be readable.
     let images = read_folder(&options.content, 2, &is_image, LARGE_BYTES_MAX)?;
     let nested = read_nested_images(&options.content, images.values().map(Vec::len).sum());
 
@@ -66,9 +68,9 @@ pub fn read(options: &Options) -> Result<Inputs, Failure> {
     Ok(inputs)
 }
 
-/// Reads the images that are two or more folders deep, given the size of the others. Such folders
-/// may hold unrelated files, so whatever is too large or unreadable is skipped: it is an error only
-/// if a slide shows it.
+/// Reads the images that are two or more folders deep. `n_bytes` is the total size of the others.
+/// Such folders may hold unrelated files, so whatever is too large or unreadable is skipped: it is
+/// an error only if a slide shows it.
 fn read_nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec<u8>> {
     let walk = WalkDir::new(folder)
         .follow_links(true)
@@ -97,7 +99,7 @@ fn is_image(path: &str) -> bool {
     classify_file(path) == Some(FileKind::Image)
 }
 
-/// Reads everything of a deck except its images.
+/// Reads a deck without its images.
 pub fn texts(options: &Options) -> Result<Inputs, Failure> {
     let (content, templates) = (&options.content, options.templates());
 
@@ -129,6 +131,7 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
         };
         files.extend(disk::read(&content.join(name), max)?.map(|bytes| (name.to_string(), bytes)));
     }
+    // A build only needs the names of these, for a hint.
     files.extend(
         list_misnamed_files(content)
             .into_iter()
@@ -170,8 +173,7 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
     })
 }
 
-/// The names of files that may have been meant to be ours, such as `slides (1).csv`. Those that
-/// begin with a dot or `~$` are locks of a program that has the table open.
+/// Returns the names of files that were probably meant to be read, such as `slides (1).csv`.
 fn list_misnamed_files(content: &Path) -> Vec<String> {
     let mut names: Vec<String> = fs::read_dir(content)
         .into_iter()
@@ -192,7 +194,7 @@ fn is_misnamed(folder: &Path, name: &str) -> bool {
     looks_like_table(name) && !is_read && !is_slides_folder
 }
 
-/// Whether the protocols and scenes of a deck are on the disk as they are here.
+/// Returns whether the protocols and scenes of `deck` are the same as those on the disk.
 pub fn is_saved(content: &Path, deck: &Inputs) -> bool {
     let mut files = deck.searched();
     // Line endings make no difference.
@@ -205,16 +207,16 @@ pub fn is_saved(content: &Path, deck: &Inputs) -> bool {
     )
 }
 
-/// Stores the results of searches if they have changed. Errors are ignored: the only consequence is
-/// that the next command searches again.
+/// Saves the search cache if it differs from `old_cache`. Errors are ignored: the only consequence
+/// is that the next command searches again.
 pub fn keep(content: &Path, before: &str, checks: &str) {
     if checks != before {
         let _ = disk::replace(&content.join(SEARCH_CACHE_FILE), checks.as_bytes());
     }
 }
 
-/// Reads all files in a folder, and in the folders inside it down to a depth, that have one of
-/// these extensions. None of them may have more than `max` bytes. Empty if there is no such folder.
+/// Reads the files in a folder, down to `depth`, whose file names pass `is_wanted`. Fails if one
+/// has more than `bytes_max` bytes. A missing folder counts as empty.
 fn read_folder(
     folder: &Path,
     depth: usize,
@@ -238,12 +240,12 @@ fn read_folder(
     {
         let entry = match entry {
             Ok(entry) => entry,
-            // A link to an enclosing folder, in which there is nothing new.
+            // A link to an enclosing folder leads to nothing new.
             Err(error) if error.loop_ancestor().is_some() => continue,
             Err(error) => {
                 let path = error.path().unwrap_or(folder).to_path_buf();
                 match io::Error::from(error) {
-                    // A link to nothing.
+                    // A dangling link.
                     error if error.kind() == ErrorKind::NotFound => continue,
                     error => return Err(failure("read", &path, &error)),
                 }
@@ -269,16 +271,17 @@ fn read_folder(
     Ok(files)
 }
 
-/// Hidden files, and packages installed by npm, do not belong to a deck.
+/// Returns whether a walk should visit an entry. The folder that the user has named may be hidden.
 fn is_visible(entry: &DirEntry) -> bool {
     entry.depth() == 0 || !is_hidden(&entry.file_name().to_string_lossy())
 }
 
-/// The path of a file relative to a folder, as authors write it, with `/` between folders. If two
-/// files then have the same name, the one that already had it stays, because it comes last.
+/// Returns the path of a file relative to `folder`, as authors type it: with `/` between folders,
+/// and in composed Unicode. If two files then have the same name, the one that was already composed
+/// wins, because it sorts last.
 fn relative_name(folder: &Path, path: &Path) -> Result<String, Failure> {
     let name = path.strip_prefix(folder).unwrap_or(path).to_str();
-    // Two other names could look the same after conversion to text.
+    // A lossy conversion could give two files the same name.
     let name = name.ok_or_else(|| {
         Failure::Machine(format!(
             "the name of `{}` is not UTF-8; rename it",

@@ -1,5 +1,5 @@
-//! Opens a page for people who have started Synod with a double click: it has the lessons in this
-//! folder, and lets them begin new ones. Each lesson that somebody opens is watched.
+//! Serves the welcome page for people who have started Synod with a double click. It lists the
+//! lessons in a folder, creates new ones, and starts a watch for each one that is opened.
 
 use crate::cli::arguments::{DEFAULT_PORT, Options, WatchOptions};
 use crate::cli::watch::serve::{generate_token, has_token, reject_foreign_hosts, spawn_server};
@@ -22,29 +22,29 @@ use std::sync::mpsc::{Sender, channel};
 use std::thread::{self, Scope};
 use tokio::sync::oneshot;
 
-/// The page is that of the studio, with another script.
+/// The welcome page is the studio's start page with another script.
 const PAGE: &str = include_str!("../studio/index.html");
 const SCRIPT: &str = include_str!("../../web/bundles/welcome.js");
 
-/// What the main thread waits for.
+/// An event for the main thread.
 enum Event {
-    /// A choice, and where to send whether its lesson has opened, or why not.
+    /// A lesson to open, and the channel for the result.
     Chosen(LessonChoice, oneshot::Sender<Result<(), String>>),
-    /// An interrupt.
+    /// The user has pressed Ctrl+C.
     Stop,
 }
 
-/// What requests are answered with.
+/// The state that all request handlers share.
 #[derive(Clone)]
 struct ServerState {
     folder: Arc<Path>,
     built_in_lessons: Vec<LessonSummary>,
-    /// Whoever knows it has read the page, which no other website can do.
+    /// The secret in the page. Other websites cannot read the page, so they cannot open lessons.
     token: String,
     events: Sender<Event>,
 }
 
-/// Serves the page, and watches what is opened there, until it is interrupted.
+/// Serves the page, and watches the lessons that are opened there, until the user interrupts it.
 pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
     let (events, received) = channel();
     let folder = lessons_folder();
@@ -101,8 +101,8 @@ pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The folder in which people look for their lessons: the one around the program if they have put
-/// it there themselves, and the current one if it was installed.
+/// Returns the folder in which people expect their lessons: that of the program if they have put it
+/// there themselves, and the current one if it was installed.
 fn lessons_folder() -> PathBuf {
     let here = env::current_dir().unwrap_or_default();
     let program = env::current_exe().unwrap_or_default();
@@ -117,7 +117,7 @@ fn lessons_folder() -> PathBuf {
     }
 }
 
-/// Writes a new lesson into a folder of its own.
+/// Writes a new lesson into a new subfolder of `folder`, and returns its path.
 fn create_lesson(
     folder: &Path,
     lessons: &[Lesson],
@@ -184,7 +184,7 @@ fn text_response(content_type: &str, text: String) -> Response {
         .into_response()
 }
 
-/// The lessons in the folder, and those that come with Synod.
+/// Responds with the author's lessons and the built-in ones.
 async fn list_lessons(State(state): State<ServerState>) -> Response {
     let entries = fs::read_dir(&state.folder).into_iter().flatten().flatten();
     let mut own: Vec<LessonSummary> = entries
@@ -226,7 +226,7 @@ async fn open_lesson(
         .ok()
         .and_then(|text| serde_json::from_slice(&text).ok());
     let is_valid = |choice: &LessonChoice| match choice {
-        // A name leads to no other folder.
+        // A name must not lead out of the folder.
         LessonChoice::Open(name) => Path::new(name).file_name() == Some(name.as_ref()),
         LessonChoice::New(_) => true,
     };

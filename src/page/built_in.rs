@@ -7,10 +7,10 @@ use include_dir::{Dir, include_dir};
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
-/// The files of `templates/` by their path in it, with `/` between folders.
+/// Templates by their path in `templates/`, with `/` between folders.
 pub type TemplateFiles = BTreeMap<String, Arc<Source>>;
 
-/// The paths of built-in templates begin with this in messages.
+/// The prefix of the paths of built-in templates in messages.
 pub const PATH: &str = "(built-in) ";
 
 static TEMPLATES: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/templates");
@@ -48,7 +48,7 @@ static SCRIPTS: [(&str, &str); 7] = [
     ),
 ];
 
-/// The files, by their path in `templates/`.
+/// Returns all built-in templates.
 pub fn sources() -> TemplateFiles {
     static SOURCES: LazyLock<TemplateFiles> = LazyLock::new(read);
     SOURCES.clone()
@@ -72,29 +72,31 @@ fn read() -> TemplateFiles {
     sources
 }
 
-/// A built-in file. It has CRLF if the program was compiled from such a checkout, and pages must
-/// not depend on that.
+/// Creates the source of a built-in file. Its text has CRLF if the program was compiled from such a
+/// checkout, and pages must not depend on that.
 fn source(path: &str, text: &str) -> Arc<Source> {
     Source::new(format!("{PATH}{path}"), text.replace("\r\n", "\n"))
 }
 
-/// Whether a template belongs to the program and not to the deck.
+/// Returns whether a template belongs to the program and not to the deck.
 pub fn is_ours(file: &Source) -> bool {
     file.path.starts_with(PATH)
 }
 
-/// What a language calls itself: `Deutsch`. Its tag, if there are no words in it.
+/// Returns the name of a language in that language, such as `Deutsch`, or its tag if we have no
+/// words in it.
 pub fn language_name(language: &str, files: &TemplateFiles) -> String {
     let name = |language| {
         let words = words(language, files, &mut Diagnostics::new());
         words.of("this_language").to_string()
     };
+    // For an unknown language, the lookup falls back to English, and would call it "English".
     let is_spoken = words::spoken(language, &[words::LANGUAGE]).is_some();
     let name = Some(name(language)).filter(|own| is_spoken || *own != name(words::LANGUAGE));
     name.unwrap_or_else(|| language.to_string())
 }
 
-/// The words of `language` if there is a file for it, otherwise the English ones. Adds problems
+/// Loads the words of `language`, or the English ones if there is no file for it. Adds problems
 /// with them to `diagnostics`.
 pub fn words(language: &str, files: &TemplateFiles, diagnostics: &mut Diagnostics) -> Words {
     let languages = words::languages(files.keys());
@@ -106,6 +108,7 @@ pub fn words(language: &str, files: &TemplateFiles, diagnostics: &mut Diagnostic
     let source = files.get(&words::file(spoken)).unwrap_or(english);
 
     let words = Words::read(spoken, source, english, diagnostics);
+    // English words in a right-to-left page need bidirectional isolation.
     let is_foreign = words::is_right_to_left(language) && !words::is_right_to_left(spoken);
     if is_foreign { words.isolated() } else { words }
 }

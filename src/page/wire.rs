@@ -1,8 +1,9 @@
-//! The JSON from which `web/player/` plays a scene.
+//! Turns a scene into the JSON from which `web/player/` plays it.
 //!
-//! It contains the protocol as [`Program`](crate::protocol::program::Program) serialises it.
-//! `web/player/types.js` describes it, and everything else that [`serialize_scene`] adds: the type
-//! `WireScene`. Empty fields are left out.
+//! It contains the protocol as [`Program`](crate::protocol::program::Program) serializes it.
+//! `WireScene` in `web/player/types.js` describes that, and everything else that
+//! [`serialize_scene`] adds. Every page carries this JSON, so most records are arrays, and empty
+//! fields are left out.
 //!
 //! Expressions and statements reach the page as data, which the player evaluates, and not as
 //! JavaScript. So no text in a protocol can make a page do anything that the player does not know,
@@ -42,6 +43,7 @@ pub fn serialize_scene(play: &Play, mode: SceneMode) -> Value {
         .map(|variant| turned_to(variant, &fields));
     let switches: Vec<Value> = switches(play).into_iter().chain(turned).collect();
 
+    // This comes after the variants, which list their differences from the original fields.
     if mode == SceneMode::Recording {
         for name in ["told", "found", "dare"] {
             fields.remove(name);
@@ -54,12 +56,12 @@ pub fn serialize_scene(play: &Play, mode: SceneMode) -> Value {
     Value::Object(fields)
 }
 
-/// A combination of the numbers that readers may change, like a line that they may strike out:
-/// with the run that a search then found, and the fields of the scene that are different.
+/// Serializes a variant with other numbers in the same form as one with a struck-out line, followed
+/// by the fields that differ from `original`.
 fn turned_to(variant: &Play, before: &Map<String, Value>) -> Value {
     let mut changes = fields(variant);
     changes.retain(|name, value| before.get(name) != Some(value));
-    // The run that a search has found is for those who ask for it.
+    // The run that a search has found is only played on request, so it is not the variant's story.
     changes.insert("told".to_string(), Value::Null);
 
     let mut switch = switch(variant);
@@ -71,7 +73,7 @@ fn turned_to(variant: &Play, before: &Map<String, Value>) -> Value {
     switch.into()
 }
 
-/// Everything about a scene but what readers may change in it.
+/// Serializes all fields of a scene except its variants.
 fn fields(play: &Play) -> Map<String, Value> {
     let Play {
         switched: program,
@@ -80,6 +82,7 @@ fn fields(play: &Play) -> Map<String, Value> {
     } = play;
 
     let cast = program.role_ids().map(|role| cluster.of(role).count());
+    // Each timing becomes a string with one digit per number.
     let seeds = play.timings.iter().map(|timing| {
         timing
             .numbers
@@ -144,13 +147,13 @@ fn fields(play: &Play) -> Map<String, Value> {
     fields
 }
 
-/// Whether readers can open a menu for a message, which also says what it carries.
+/// Returns whether readers can open a menu for a message, which also shows its payload.
 fn has_menus(play: &Play) -> bool {
     let mut faults = FAULTS.iter().filter(|row| row.target == Target::Message);
     faults.any(|row| play.faults.has(row.fault))
 }
 
-/// Every fault, and whether readers may cause it.
+/// Serializes every fault, with whether readers may cause it.
 fn faults(play: &Play, mode: SceneMode) -> Vec<Value> {
     FAULTS
         .iter()
@@ -167,7 +170,7 @@ fn faults(play: &Play, mode: SceneMode) -> Vec<Value> {
         .collect()
 }
 
-/// The messages that arrive at once, where readers deliver the others.
+/// Returns the indices of the messages that arrive at once even though readers deliver the others.
 fn at_once(play: &Play) -> Vec<usize> {
     let number = |nth: usize| u8::try_from(nth).expect("a protocol has fewer messages");
     (0..play.program.messages.len())
@@ -175,12 +178,13 @@ fn at_once(play: &Play) -> Vec<usize> {
         .collect()
 }
 
-/// A shortest run, if there is one, how many states were tried, and whether these are all.
+/// Serializes a shortest run, if there is one, the number of states searched, and whether the
+/// search was complete.
 fn dare(dare: &Dare) -> Value {
     json!([dare.run.as_deref().map(clicks), dare.states, dare.complete])
 }
 
-/// The names of the protocol's limits, and the numbers that the scene gives them.
+/// Returns the display names of the protocol's limits, with their values in this scene.
 fn limits(play: &Play) -> Vec<(String, i32)> {
     let names = play
         .program
@@ -190,8 +194,8 @@ fn limits(play: &Play) -> Vec<(String, i32)> {
     names.zip(play.cluster.limits.iter().copied()).collect()
 }
 
-/// A program without its claims and limits. A scene contains those claims that it judges, with
-/// their words, and its own limits.
+/// Serializes a program without its claims and limits. The scene adds only the claims that it
+/// judges, and its own limits.
 fn without_claims(program: &Program) -> Value {
     let mut program = json!(program);
     let fields = program.as_object_mut().expect("it is an object");
@@ -207,8 +211,8 @@ fn without_claims(program: &Program) -> Value {
     program
 }
 
-/// The claims about states that are judged: the words of the verdict, whether it is a goal, when it
-/// holds, and what the protocol says then.
+/// Serializes the judged claims about states: the text of the verdict, whether it is a goal, its
+/// condition, and its `say`.
 fn claims(play: &Play, asked: &[(String, ClaimId)]) -> Vec<Value> {
     asked
         .iter()
@@ -220,9 +224,9 @@ fn claims(play: &Play, asked: &[(String, ClaimId)]) -> Vec<Value> {
         .collect()
 }
 
-/// The claims about steps that are judged: the words of the verdict, what never happens, and the
-/// register to which it never happens. Instead of a register there can be a value, and the
-/// combinations of locals for which it is judged.
+/// Serializes the judged claims about steps: the text of the verdict, the forbidden change, and the
+/// register. A claim about a value has that value instead, and the combinations of locals for which
+/// it is judged.
 fn steps(play: &Play, asked: &[(String, ClaimId)]) -> Vec<Value> {
     asked
         .iter()
@@ -232,6 +236,8 @@ fn steps(play: &Play, asked: &[(String, ClaimId)]) -> Vec<Value> {
                 return json!([words, claim.never(), claim.register]);
             }
 
+            // The player iterates over the combinations itself, so it needs the value inside the
+            // quantifiers.
             let Condition { body, depth, .. } = &claim.condition;
             let value = (0..*depth).fold(body, |around, _| match around {
                 Expr::Each(_, _, _, _, inside) => inside,
@@ -251,7 +257,7 @@ fn clicks(clicks: &[Click]) -> Vec<Value> {
     clicks.iter().map(click).collect()
 }
 
-/// The JSON of a click.
+/// Serializes a click as its time, its kind, and its arguments.
 pub fn click(click: &Click) -> Value {
     let at = click.at;
     match click.act {
@@ -265,8 +271,8 @@ pub fn click(click: &Click) -> Value {
     }
 }
 
-/// The lines that readers may strike out or put in, each with the run that a search then found, and
-/// those that they may change back.
+/// Serializes the lines that readers may strike out or insert, each with its search result,
+/// followed by those that they may restore.
 fn switches(play: &Play) -> Vec<Value> {
     let out = play.switches.iter().map(|variant| {
         let mut all = switch(variant);
@@ -278,7 +284,7 @@ fn switches(play: &Play) -> Vec<Value> {
     out.chain(back).collect()
 }
 
-/// What a reader has changed, and what a search then found.
+/// Serializes the label of a variant, and what a search has found in it.
 fn switch(variant: &Play) -> Vec<Value> {
     let (label, findings) = (&variant.changed, &variant.findings);
     let story = variant.story.verdict.is_some().then(|| story(variant));
@@ -290,7 +296,8 @@ fn switch(variant: &Play) -> Vec<Value> {
     ]
 }
 
-/// The story of a slide.
+/// Serializes a story: its clicks, latencies and beats, whether its sentences are the author's, and
+/// the verdict if it is about liveness.
 fn story(play: &Play) -> Value {
     let Story { beats, times, .. } = &play.story;
     let latencies = times
@@ -313,7 +320,7 @@ fn story(play: &Play) -> Value {
     all.into()
 }
 
-/// What a beat waits for, unless it ends by itself.
+/// Serializes a condition that a beat waits for. Returns `None` if the beat ends by itself.
 fn awaited(until: &Until) -> Option<Value> {
     match until {
         Until::Gets(actors, message, from) => Some(json!(["gets", actors, message.name, from])),
@@ -326,8 +333,8 @@ fn awaited(until: &Until) -> Option<Value> {
     }
 }
 
-/// The verdict on a story that shows that something need not happen: its words, its event with the
-/// time, and the event and the beat from which on everything repeats.
+/// Serializes the verdict on a story that violates liveness: its text, its event and time, and the
+/// event and beat at which the loop starts.
 fn endless(play: &Play, verdict: &RunVerdict) -> Value {
     let RunVerdict {
         event,

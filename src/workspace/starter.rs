@@ -1,4 +1,4 @@
-//! The decks to start from: a small one, and the lessons.
+//! The decks from which authors can start: a small starter deck, and the built-in lessons.
 
 use crate::archive::Files;
 use crate::deck::settings;
@@ -10,7 +10,7 @@ use include_dir::Dir;
 use serde::{Deserialize, Serialize};
 use std::path::Path;
 
-/// The files of the small deck.
+/// The files of the starter deck.
 const SMALL: [(&str, &str); 5] = [
     ("deck.toml", include_str!("starter/deck.toml")),
     ("slides.tsv", include_str!("starter/slides.tsv")),
@@ -27,7 +27,7 @@ const FLAGSHIP: &str = "paxos";
 /// A deck that comes with Synod.
 #[derive(Clone)]
 pub struct Lesson {
-    /// What follows `--lesson`.
+    /// The name for `--lesson`.
     pub name: &'static str,
     /// Its files, with their paths in the lesson.
     files: Vec<(String, &'static [u8])>,
@@ -66,7 +66,8 @@ pub enum LessonChoice {
     New(Option<String>),
 }
 
-/// The lessons in the program: the deck about Paxos, and those in `lessons`.
+/// Returns the lessons that are embedded in the program: the deck about Paxos in `content`, and one
+/// for each folder in `lessons`.
 pub fn lessons(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Vec<Lesson> {
     let flagship = Lesson {
         name: FLAGSHIP,
@@ -79,7 +80,8 @@ pub fn lessons(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -
     [flagship].into_iter().chain(others).collect()
 }
 
-/// The same lessons from files that were loaded later, in the folders `content` and `lessons`.
+/// Returns the lessons among `files`, whose paths begin with `content/` or `lessons/`. The studio
+/// downloads these instead of embedding them.
 pub fn lessons_from_files(files: &'static Files) -> Vec<Lesson> {
     let mut lessons: Vec<Lesson> = Vec::new();
     for (path, bytes) in files {
@@ -87,6 +89,7 @@ pub fn lessons_from_files(files: &'static Files) -> Vec<Lesson> {
             Some(path) => path.split_once('/').unwrap_or_default(),
             None => (FLAGSHIP, path.trim_start_matches("content/")),
         };
+        // The paths are sorted, so the files of a lesson are adjacent.
         if lessons.last().is_none_or(|last| last.name != name) {
             let files = Vec::new();
             lessons.push(Lesson { name, files });
@@ -97,7 +100,7 @@ pub fn lessons_from_files(files: &'static Files) -> Vec<Lesson> {
     lessons
 }
 
-/// All files in a folder, with their paths relative to it.
+/// Returns all files in a folder and its subfolders, with their relative paths.
 fn all_files(folder: &'static Dir<'static>) -> Vec<(String, &'static [u8])> {
     let name_of = |path: &Path| {
         let path = path
@@ -117,7 +120,7 @@ fn all_files(folder: &'static Dir<'static>) -> Vec<(String, &'static [u8])> {
     files
 }
 
-/// The files of a new deck: a copy of `lesson` if given, otherwise a small one.
+/// Returns the files of a new deck: a copy of `lesson` if given, otherwise of the starter deck.
 pub fn files(lesson: Option<&Lesson>) -> Vec<(String, Vec<u8>)> {
     let mut files = match lesson {
         Some(lesson) => lesson.all_files(),
@@ -126,7 +129,7 @@ pub fn files(lesson: Option<&Lesson>) -> Vec<(String, Vec<u8>)> {
             .to_vec(),
     };
 
-    // Without this mark, Excel takes a table for text in an old encoding.
+    // Without a byte order mark, Excel assumes a legacy encoding.
     for (_, bytes) in files.iter_mut().filter(|(name, _)| name == "slides.tsv") {
         bytes.splice(0..0, "\u{FEFF}".bytes());
     }
@@ -134,7 +137,7 @@ pub fn files(lesson: Option<&Lesson>) -> Vec<(String, Vec<u8>)> {
 }
 
 impl Lesson {
-    /// The lesson as a deck.
+    /// Returns the inputs for building the lesson without searches.
     pub fn inputs(&self) -> Inputs {
         Inputs {
             content: Folder {
@@ -146,7 +149,7 @@ impl Lesson {
         }
     }
 
-    /// The title of its deck.
+    /// Parses the title from the lesson's `deck.toml`.
     pub fn title(&self) -> String {
         let file = self.files.iter().find(|(name, _)| name == "deck.toml");
         let (_, bytes) = file.expect("a lesson has a deck.toml");
@@ -170,7 +173,6 @@ impl Lesson {
         }
     }
 
-    /// Copies of its files.
     fn all_files(&self) -> Vec<(String, Vec<u8>)> {
         self.files
             .iter()

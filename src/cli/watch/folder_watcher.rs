@@ -1,9 +1,9 @@
 //! Notices when something may have changed in the folders of a deck, and waits for a pause in the
 //! changes.
 //!
-//! Events from the system only say when to look. Whether anything is new is decided by comparing
-//! what was read. It is therefore harmless to get too many events, and where a system reports none
-//! (on some mounted folders, for example) regular polling is enough.
+//! Events from the system only trigger a read; the workspace decides whether anything has changed
+//! by comparing the files. So extra events are harmless, and where a system reports none (on some
+//! mounted folders, for example) polling is enough.
 
 use crate::cli::watch::save::EditorRequest;
 use crate::workspace::rebuild::SearchOutcome;
@@ -17,16 +17,16 @@ use std::time::{Duration, Instant};
 const DEBOUNCE: Duration = Duration::from_millis(10);
 /// How long changes may continue before we read the files anyway.
 const BURST_MAX: Duration = Duration::from_millis(250);
-/// How often to look if the system reports changes, because it may have missed one.
+/// How often to read the files even though the system reports changes, in case it has missed one.
 const RESCAN_INTERVAL: Duration = Duration::from_secs(2);
-/// How often to look if it does not.
+/// How often to read them if it does not report changes.
 const POLL_INTERVAL: Duration = Duration::from_millis(150);
 
-/// Why a watch wakes up.
+/// An event for the main loop of `synod watch`.
 pub enum WatchEvent {
-    /// Something may have changed.
+    /// The files may have changed.
     Files,
-    /// Somebody edits the deck on one of its pages.
+    /// The editor has sent a request.
     EditorRequest(EditorRequest),
     /// The search job has finished.
     SearchFinished(SearchOutcome),
@@ -43,9 +43,9 @@ pub struct FolderWatcher {
 }
 
 impl FolderWatcher {
-    /// Watches `folders`, which need not exist. The sender can be used to wake up
-    /// [`FolderWatcher::wait_for_event`]. Polls instead if `use_polling` is set or the system cannot report
-    /// changes.
+    /// Watches `folders`, which need not exist. Polls instead if `use_polling` is set or the system
+    /// cannot report changes. Other threads can use the returned sender to wake up
+    /// [`FolderWatcher::wait_for_event`].
     pub fn new(folders: &[&Path], use_polling: bool) -> (FolderWatcher, Sender<WatchEvent>) {
         let (sender, events) = channel();
         let folders: Vec<PathBuf> = folders
@@ -55,6 +55,7 @@ impl FolderWatcher {
 
         let (event_sender, watched) = (sender.clone(), folders.clone());
         let on_event = move |event: notify::Result<Event>| {
+            // After an error, events may have been lost.
             if event.map_or(true, |event| is_relevant(&event, &watched)) {
                 let _ = event_sender.send(WatchEvent::Files);
             }
@@ -76,7 +77,7 @@ impl FolderWatcher {
         (folder_watcher, sender)
     }
 
-    /// Waits until something may have changed and there has been a pause in the changes.
+    /// Waits for the next event. A burst of changes to files counts as one.
     pub fn wait_for_event(&mut self) -> WatchEvent {
         match self.events.recv_timeout(self.interval) {
             Ok(WatchEvent::Files) => {}
@@ -126,7 +127,8 @@ impl FolderWatcher {
     }
 }
 
-/// Whether an event concerns the folders and is more than a read access.
+/// Returns whether an event concerns the folders. Read accesses do not count, because we cause them
+/// ourselves.
 fn is_relevant(event: &Event, folders: &[PathBuf]) -> bool {
     let is_reading = matches!(event.kind, EventKind::Access(access)
         if access != AccessKind::Close(AccessMode::Write));

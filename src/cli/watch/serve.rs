@@ -26,10 +26,11 @@ const PORT_RETRIES: u16 = 50;
 const OPEN_MAX: usize = 2;
 /// The header with the token of a page.
 const TOKEN_HEADER: &str = "x-synod-token";
-/// The maximum size of a question, in bytes.
+/// The maximum size of a request from the editor. An image of the maximum size has to fit, although
+/// Base64 makes it a third larger.
 const REQUEST_BYTES_MAX: usize = 1 << 25;
 
-/// What to do for somebody who opens the deck from another device or through a tunnel.
+/// The response to somebody who opens the deck from another device or through a tunnel.
 const FOREIGN_HOST_HELP: &str = "\
 This is a deck that somebody is writing. So that no website can read it, `synod watch` shows it only
 at http://localhost, on the machine on which it runs.
@@ -42,7 +43,7 @@ up to date, and any web server can show that. For example, run this beside `syno
 and open port 8000 instead of this one. Reload the page to see what has changed.
 ";
 
-/// The paths of the slides that have been served last, the latest first. They are probably open.
+/// The paths of the most recently served slides, newest first. They are probably still open.
 #[derive(Clone, Default)]
 struct OpenSlides(Arc<Mutex<Vec<String>>>);
 
@@ -94,19 +95,19 @@ impl Server {
         self.deck.send_replace(deck.into());
     }
 
-    /// The paths of the slides that somebody is probably looking at.
+    /// Returns the paths of the slides that the author is probably looking at.
     pub fn open_slides(&self) -> Vec<String> {
         self.open.lock().clone()
     }
 
-    /// The deck that is served.
+    /// Returns the deck that is being served.
     pub fn live_deck(&self) -> Arc<LiveDeck> {
         self.deck.borrow().clone()
     }
 }
 
-/// Serves something to this machine on the first free port from `port` upwards, which it returns.
-/// Calls `on_interrupt` when the user wants to stop.
+/// Serves `router` on the loopback address in a new thread, on the first free port from `port`
+/// upwards. Returns that port. Calls `on_interrupt` on Ctrl+C.
 pub fn spawn_server(
     port: u16,
     router: Router,
@@ -145,24 +146,24 @@ fn serve_failure(reason: &dyn Display) -> Failure {
     Failure::Machine(format!("cannot serve: {reason}"))
 }
 
-/// What requests are answered with.
+/// The state that all request handlers share.
 #[derive(Clone)]
 struct ServerState {
     deck_updates: watch::Receiver<Arc<LiveDeck>>,
     open: OpenSlides,
-    /// Whoever knows it has read a page, which no other website can do.
+    /// The secret in editable pages. Other websites cannot read our pages, so they cannot edit.
     token: String,
     event_sender: Sender<WatchEvent>,
 }
 
-/// A new token.
+/// Generates a random token of 128 bits.
 pub fn generate_token() -> Result<String, Failure> {
     let mut bytes = [0; 16];
     getrandom::fill(&mut bytes).map_err(|error| serve_failure(&error))?;
     Ok(bytes.iter().map(|byte| format!("{byte:02x}")).collect())
 }
 
-/// Whether a request has this token.
+/// Returns whether the headers of a request contain `token`.
 pub fn has_token(headers: &HeaderMap, token: &str) -> bool {
     headers
         .get(TOKEN_HEADER)
@@ -178,8 +179,9 @@ fn build_router(state: ServerState) -> Router {
         .layer(from_fn(reject_foreign_hosts))
 }
 
-/// Passes on the question of a page on which somebody edits the deck. Only such a page knows the
-/// token, and a browser sends the header to other websites only if they allow it.
+/// Passes a request from the editor to the main loop, and waits for the response. The token guards
+/// against cross-site requests: only our pages know it, and a browser only sends such a header to
+/// another website with that website's consent.
 async fn forward_editor_request(State(state): State<ServerState>, request: Request) -> Response {
     if !has_token(request.headers(), &state.token) {
         let message = "`synod watch` has been started again; reload the page\n";
@@ -219,10 +221,11 @@ pub async fn reject_foreign_hosts(request: Request, next: Next) -> Response {
     }
 }
 
-/// Whether a `Host` header names this machine. No website can have one of these names. The port may
-/// be any: browsers leave out port 80, and a forwarded port has another number.
+/// Returns whether a `Host` header names this machine. No website can have one of these names. Any
+/// port is accepted: browsers leave out port 80, and a forwarded port has another number.
 fn is_loopback_host(host: &str) -> bool {
     let (name, port) = host.rsplit_once(':').unwrap_or((host, "0"));
+    // The last colon may belong to `[::1]`.
     let name = if port.parse::<u16>().is_ok() {
         name
     } else {
@@ -233,10 +236,11 @@ fn is_loopback_host(host: &str) -> bool {
         .any(|known| name.eq_ignore_ascii_case(known))
 }
 
+/// Sends the status of the deck as server-sent events: at once, and after each build.
 async fn stream_status(State(state): State<ServerState>) -> impl IntoResponse {
     let events = WatchStream::new(state.deck_updates)
         .map(|deck| serde_json::to_string(&deck.status()).map(|json| Event::default().data(json)));
-    // A server in between that compresses what it passes on would keep the events for itself.
+    // A proxy that compresses responses would buffer the events.
     let headers = [(header::CACHE_CONTROL, "no-cache, no-transform")];
     (headers, Sse::new(events).keep_alive(KeepAlive::default()))
 }
@@ -248,7 +252,7 @@ async fn serve_page(State(state): State<ServerState>, request: Request) -> Respo
         return text_response("text/javascript; charset=utf-8", (*script).to_string());
     }
 
-    // Other pages show this one in a frame, as in a talk.
+    // A page in a frame, as in the presenter window, is not editable.
     let destination = request.headers().get("sec-fetch-dest");
     let is_page = destination.is_none_or(|it| it == "document");
     let token = if is_page { &state.token } else { "" };
