@@ -84,8 +84,8 @@ fn read_nested_images(folder: &Path, mut n_bytes: usize) -> BTreeMap<String, Vec
     let read = |entry: DirEntry| {
         let name = relative_name(folder, entry.path()).ok();
         let name = name.filter(|name| is_image(name))?;
-        let room = image::TOTAL_BYTES_MAX.saturating_sub(n_bytes);
-        let max = room.min(image::FILE_BYTES_MAX) as u64;
+        let bytes_left = image::TOTAL_BYTES_MAX.saturating_sub(n_bytes);
+        let max = bytes_left.min(image::FILE_BYTES_MAX) as u64;
         entry.metadata().ok().filter(|file| file.len() <= max)?;
         let bytes = disk::read(entry.path(), max).ok()??;
         n_bytes += bytes.len();
@@ -156,14 +156,14 @@ pub fn texts(options: &Options) -> Result<Inputs, Failure> {
     // Without these results, everything is searched again.
     let checks = disk::read(&content.join(SEARCH_CACHE_FILE), LARGE_BYTES_MAX)?.unwrap_or_default();
 
-    let named = |path: &Path| path.to_string_lossy().replace('\\', "/");
+    let display_name = |path: &Path| path.to_string_lossy().replace('\\', "/");
     Ok(Inputs {
         content: Folder {
-            name: named(content),
+            name: display_name(content),
             files,
         },
         templates: Folder {
-            name: named(templates),
+            name: display_name(templates),
             files: read_folder(templates, TEMPLATE_DEPTH_MAX, &is_template, TEXT_BYTES_MAX)?,
         },
         checks: String::from_utf8(checks).unwrap_or_default(),

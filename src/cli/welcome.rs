@@ -104,14 +104,14 @@ pub fn welcome(options: &Options, lessons: &[Lesson]) -> Result<(), Failure> {
 /// Returns the folder in which people expect their lessons: that of the program if they have put it
 /// there themselves, and the current one if it was installed.
 fn lessons_folder() -> PathBuf {
-    let here = env::current_dir().unwrap_or_default();
+    let current_folder = env::current_dir().unwrap_or_default();
     let program = env::current_exe().unwrap_or_default();
-    let program_folder = program.parent().unwrap_or(&here);
+    let program_folder = program.parent().unwrap_or(&current_folder);
 
-    let all = env::var_os("PATH").unwrap_or_default();
-    let is_installed = env::split_paths(&all).any(|folder| folder == program_folder);
+    let search_path = env::var_os("PATH").unwrap_or_default();
+    let is_installed = env::split_paths(&search_path).any(|folder| folder == program_folder);
     if is_installed {
-        here
+        current_folder
     } else {
         program_folder.to_path_buf()
     }

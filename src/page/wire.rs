@@ -35,20 +35,20 @@ pub enum SceneMode {
 
 /// Serializes a scene for the player.
 pub fn serialize_scene(play: &Play, mode: SceneMode) -> Value {
-    let mut fields = fields(play);
+    let mut fields = serialize_fields(play);
     let turned = play
         .turned
         .iter()
         .filter_map(|scene| scene.play.as_ref())
-        .map(|variant| turned_to(variant, &fields));
-    let switches: Vec<Value> = switches(play).into_iter().chain(turned).collect();
+        .map(|variant| serialize_number_variant(variant, &fields));
+    let switches: Vec<Value> = serialize_switches(play).into_iter().chain(turned).collect();
 
     // This comes after the variants, which list their differences from the original fields.
     if mode == SceneMode::Recording {
         for name in ["told", "found", "dare"] {
             fields.remove(name);
         }
-        fields.insert("faults".to_string(), faults(play, mode).into());
+        fields.insert("faults".to_string(), serialize_faults(play, mode).into());
     }
 
     fields.insert("switches".to_string(), switches.into());
@@ -58,23 +58,23 @@ pub fn serialize_scene(play: &Play, mode: SceneMode) -> Value {
 
 /// Serializes a variant with other numbers in the same form as one with a struck-out line, followed
 /// by the fields that differ from `original`.
-fn turned_to(variant: &Play, before: &Map<String, Value>) -> Value {
-    let mut changes = fields(variant);
-    changes.retain(|name, value| before.get(name) != Some(value));
+fn serialize_number_variant(variant: &Play, original: &Map<String, Value>) -> Value {
+    let mut changes = serialize_fields(variant);
+    changes.retain(|name, value| original.get(name) != Some(value));
     // The run that a search has found is only played on request, so it is not the variant's story.
     changes.insert("told".to_string(), Value::Null);
 
-    let mut switch = switch(variant);
+    let mut switch = serialize_switch(variant);
     switch[1] = variant.findings.sentence().into();
     switch.extend([
-        json!(variant.findings.dare.as_ref().map(dare)),
+        json!(variant.findings.dare.as_ref().map(serialize_dare)),
         changes.into(),
     ]);
     switch.into()
 }
 
 /// Serializes all fields of a scene except its variants.
-fn fields(play: &Play) -> Map<String, Value> {
+fn serialize_fields(play: &Play) -> Map<String, Value> {
     let Play {
         switched: program,
         cluster,
@@ -103,26 +103,26 @@ fn fields(play: &Play) -> Map<String, Value> {
             Drive::Auto => "auto",
             Drive::Network(_) => "network",
         },
-        "arrives": at_once(play),
-        "dare": play.findings.dare.as_ref().map(dare),
-        "faults": faults(play, SceneMode::Playing),
+        "arrives": instant_messages(play),
+        "dare": play.findings.dare.as_ref().map(serialize_dare),
+        "faults": serialize_faults(play, SceneMode::Playing),
         "seeds": seeds.collect::<Vec<_>>(),
         "dead": play.dead,
-        "start": clicks(&play.start),
+        "start": serialize_clicks(&play.start),
         "found": play.find.is_some().then_some(true),
         "judges": judges.collect::<Vec<_>>(),
-        "claims": claims(play, &judged_by.claims),
-        "steps": steps(play, &judged_by.steps),
+        "claims": serialize_state_claims(play, &judged_by.claims),
+        "steps": serialize_step_claims(play, &judged_by.steps),
         "endings": program.outcome.and(play.endings.as_ref()),
         "reveal": play.controls.reveal,
         "buttons": play.controls.buttons.iter().map(|button| {
             button.acts.iter().map(|act| click(&Click { at: 0, act: *act })).collect::<Vec<_>>()
         }).collect::<Vec<_>>(),
         "values": play.controls.values,
-        "carried": has_menus(play).then_some(&program.carried),
+        "carried": has_message_menus(play).then_some(&program.carried),
         "lacks": play.switchable().filter(|label| play.lacks(label)).collect::<Vec<_>>(),
         "off": play.switchable().filter(|label| play.is_off(label)).collect::<Vec<_>>(),
-        "limits": limits(play),
+        "limits": named_limits(play),
         "constants": {
             "runMs": RUN_MS_MAX,
             "events": EVENTS_MAX,
@@ -141,20 +141,20 @@ fn fields(play: &Play) -> Map<String, Value> {
         unreachable!("it is an object");
     };
     // Inside `json!`, the largest fields would be copied.
-    let told = (!play.story.beats.is_empty()).then(|| story(play));
+    let told = (!play.story.beats.is_empty()).then(|| serialize_story(play));
     fields.insert("told".to_string(), told.into());
-    fields.insert("program".to_string(), without_claims(program));
+    fields.insert("program".to_string(), serialize_program(program));
     fields
 }
 
 /// Returns whether readers can open a menu for a message, which also shows its payload.
-fn has_menus(play: &Play) -> bool {
+fn has_message_menus(play: &Play) -> bool {
     let mut faults = FAULTS.iter().filter(|row| row.target == Target::Message);
     faults.any(|row| play.faults.has(row.fault))
 }
 
 /// Serializes every fault, with whether readers may cause it.
-fn faults(play: &Play, mode: SceneMode) -> Vec<Value> {
+fn serialize_faults(play: &Play, mode: SceneMode) -> Vec<Value> {
     FAULTS
         .iter()
         .map(|row| {
@@ -171,21 +171,25 @@ fn faults(play: &Play, mode: SceneMode) -> Vec<Value> {
 }
 
 /// Returns the indices of the messages that arrive at once even though readers deliver the others.
-fn at_once(play: &Play) -> Vec<usize> {
-    let number = |nth: usize| u8::try_from(nth).expect("a protocol has fewer messages");
+fn instant_messages(play: &Play) -> Vec<usize> {
+    let to_u8 = |index: usize| u8::try_from(index).expect("a protocol has fewer messages");
     (0..play.program.messages.len())
-        .filter(|nth| play.drive.is_at_once(MessageId(number(*nth))))
+        .filter(|index| play.drive.is_at_once(MessageId(to_u8(*index))))
         .collect()
 }
 
 /// Serializes a shortest run, if there is one, the number of states searched, and whether the
 /// search was complete.
-fn dare(dare: &Dare) -> Value {
-    json!([dare.run.as_deref().map(clicks), dare.states, dare.complete])
+fn serialize_dare(dare: &Dare) -> Value {
+    json!([
+        dare.run.as_deref().map(serialize_clicks),
+        dare.states,
+        dare.complete
+    ])
 }
 
 /// Returns the display names of the protocol's limits, with their values in this scene.
-fn limits(play: &Play) -> Vec<(String, i32)> {
+fn named_limits(play: &Play) -> Vec<(String, i32)> {
     let names = play
         .program
         .limits
@@ -196,7 +200,7 @@ fn limits(play: &Play) -> Vec<(String, i32)> {
 
 /// Serializes a program without its claims and limits. The scene adds only the claims that it
 /// judges, and its own limits.
-fn without_claims(program: &Program) -> Value {
+fn serialize_program(program: &Program) -> Value {
     let mut program = json!(program);
     let fields = program.as_object_mut().expect("it is an object");
     for list in [
@@ -213,8 +217,8 @@ fn without_claims(program: &Program) -> Value {
 
 /// Serializes the judged claims about states: the text of the verdict, whether it is a goal, its
 /// condition, and its `say`.
-fn claims(play: &Play, asked: &[(String, ClaimId)]) -> Vec<Value> {
-    asked
+fn serialize_state_claims(play: &Play, judged: &[(String, ClaimId)]) -> Vec<Value> {
+    judged
         .iter()
         .map(|(words, id)| {
             let claim = &play.program.claims[*id];
@@ -227,8 +231,8 @@ fn claims(play: &Play, asked: &[(String, ClaimId)]) -> Vec<Value> {
 /// Serializes the judged claims about steps: the text of the verdict, the forbidden change, and the
 /// register. A claim about a value has that value instead, and the combinations of locals for which
 /// it is judged.
-fn steps(play: &Play, asked: &[(String, ClaimId)]) -> Vec<Value> {
-    asked
+fn serialize_step_claims(play: &Play, judged: &[(String, ClaimId)]) -> Vec<Value> {
+    judged
         .iter()
         .map(|(words, id)| {
             let claim = &play.program.claims[*id];
@@ -239,21 +243,22 @@ fn steps(play: &Play, asked: &[(String, ClaimId)]) -> Vec<Value> {
             // The player iterates over the combinations itself, so it needs the value inside the
             // quantifiers.
             let Condition { body, depth, .. } = &claim.condition;
-            let value = (0..*depth).fold(body, |around, _| match around {
+            let value = (0..*depth).fold(body, |outer, _| match outer {
                 Expr::Each(_, _, _, _, inside) => inside,
                 _ => unreachable!("it is inside this many sets"),
             });
 
-            let all: Vec<_> = claims::values_in(play.rules(), &claim.condition, &play.opening)
-                .into_iter()
-                .map(|(of, _)| of)
-                .collect();
-            json!([words, claim.never(), null, value, all])
+            let combinations: Vec<_> =
+                claims::values_in(play.rules(), &claim.condition, &play.opening)
+                    .into_iter()
+                    .map(|(locals, _)| locals)
+                    .collect();
+            json!([words, claim.never(), null, value, combinations])
         })
         .collect()
 }
 
-fn clicks(clicks: &[Click]) -> Vec<Value> {
+fn serialize_clicks(clicks: &[Click]) -> Vec<Value> {
     clicks.iter().map(click).collect()
 }
 
@@ -273,21 +278,25 @@ pub fn click(click: &Click) -> Value {
 
 /// Serializes the lines that readers may strike out or insert, each with its search result,
 /// followed by those that they may restore.
-fn switches(play: &Play) -> Vec<Value> {
-    let out = play.switches.iter().map(|variant| {
-        let mut all = switch(variant);
-        all.extend(variant.findings.dare.as_ref().map(dare));
-        Value::from(all)
+fn serialize_switches(play: &Play) -> Vec<Value> {
+    let changed = play.switches.iter().map(|variant| {
+        let mut items = serialize_switch(variant);
+        items.extend(variant.findings.dare.as_ref().map(serialize_dare));
+        Value::from(items)
     });
 
-    let back = play.returnable.iter().map(|label| json!([label, ""]));
-    out.chain(back).collect()
+    let restorable = play.returnable.iter().map(|label| json!([label, ""]));
+    changed.chain(restorable).collect()
 }
 
 /// Serializes the label of a variant, and what a search has found in it.
-fn switch(variant: &Play) -> Vec<Value> {
+fn serialize_switch(variant: &Play) -> Vec<Value> {
     let (label, findings) = (&variant.changed, &variant.findings);
-    let story = variant.story.verdict.is_some().then(|| story(variant));
+    let story = variant
+        .story
+        .verdict
+        .is_some()
+        .then(|| serialize_story(variant));
     vec![
         json!(label),
         json!(findings.broken),
@@ -298,30 +307,30 @@ fn switch(variant: &Play) -> Vec<Value> {
 
 /// Serializes a story: its clicks, latencies and beats, whether its sentences are the author's, and
 /// the verdict if it is about liveness.
-fn story(play: &Play) -> Value {
+fn serialize_story(play: &Play) -> Value {
     let Story { beats, times, .. } = &play.story;
     let latencies = times
         .latencies
         .iter()
         .map(|((from, to, nth), ms)| json!([from, to, nth, ms]));
     let beats = beats.iter().zip(&times.ends).map(|(beat, end)| {
-        let until: Vec<Value> = beat.until.iter().filter_map(awaited).collect();
+        let until: Vec<Value> = beat.until.iter().filter_map(serialize_until).collect();
         json!([end, beat.look, until])
     });
 
-    let mut all = vec![
-        clicks(&times.clicks).into(),
+    let mut items = vec![
+        serialize_clicks(&times.clicks).into(),
         latencies.collect(),
         beats.collect(),
         json!(play.story.is_said()),
     ];
     let verdict = play.story.endless.as_ref();
-    all.extend(verdict.map(|verdict| endless(play, verdict)));
-    all.into()
+    items.extend(verdict.map(|verdict| serialize_liveness_verdict(play, verdict)));
+    items.into()
 }
 
 /// Serializes a condition that a beat waits for. Returns `None` if the beat ends by itself.
-fn awaited(until: &Until) -> Option<Value> {
+fn serialize_until(until: &Until) -> Option<Value> {
     match until {
         Until::Gets(actors, message, from) => Some(json!(["gets", actors, message.name, from])),
         Until::Does(actors, action, chosen) if chosen.is_empty() => {
@@ -335,7 +344,7 @@ fn awaited(until: &Until) -> Option<Value> {
 
 /// Serializes the verdict on a story that violates liveness: its text, its event and time, and the
 /// event and beat at which the loop starts.
-fn endless(play: &Play, verdict: &RunVerdict) -> Value {
+fn serialize_liveness_verdict(play: &Play, verdict: &RunVerdict) -> Value {
     let RunVerdict {
         event,
         words,
@@ -343,13 +352,13 @@ fn endless(play: &Play, verdict: &RunVerdict) -> Value {
         ..
     } = verdict;
 
-    let mut before = 0;
+    let mut n_events = 0;
     let beat = (0..play.story.beats.len())
-        .find(|nth| {
-            before += play.story.events_of(*nth).len();
-            repeats_from.is_some_and(|from| from < before)
+        .find(|index| {
+            n_events += play.story.events_of(*index).len();
+            repeats_from.is_some_and(|from| from < n_events)
         })
-        .map(|nth| nth + 1);
+        .map(|index| index + 1);
 
     json!([
         words,
