@@ -1,4 +1,5 @@
-//! Tests the documentation: its links work, its commands run, its pictures are up to date.
+//! Tests the documentation: its links work, its commands run, its pictures are up to date, and its
+//! reference tables agree with the schemas.
 //!
 //! Each page is followed from top to bottom like a newcomer would, in a folder that contains our
 //! decks. CONTRIBUTING.md explains the meaning of its code blocks.
@@ -10,6 +11,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use synod::deck::columns::COLUMNS;
+use synod::scene::schema::{ProtocolUse, SceneKey, ValueType};
 use tempfile::TempDir;
 
 /// A part of a page that can be tested.
@@ -168,6 +171,101 @@ fn commands_and_pictures_in_the_documentation_are_current() {
         }
     }
     assert!(tried > 30, "the blocks are written differently now");
+}
+
+#[test]
+fn the_reference_of_scenes_lists_exactly_the_keys_of_the_schema() {
+    let is_for_plays = |key: SceneKey| {
+        // `picture` needs a protocol, too, but has an error message of its own.
+        matches!(key, SceneKey::Protocol | SceneKey::Picture)
+            || matches!(
+                key.spec().protocol,
+                ProtocolUse::Required | ProtocolUse::Expected
+            )
+    };
+
+    for (heading, mut expected) in [
+        (
+            "A picture that stands still",
+            SceneKey::names_where(|key| !is_for_plays(key)),
+        ),
+        ("A picture that plays", SceneKey::names_where(is_for_plays)),
+    ] {
+        let rows = reference_table("docs/scenes.md", heading);
+        let mut documented: Vec<&str> = rows.iter().flat_map(|row| code_spans(&row[0])).collect();
+        documented.sort_unstable();
+        expected.sort_unstable();
+        assert_eq!(documented, expected, "docs/scenes.md, {heading}");
+    }
+}
+
+#[test]
+fn the_examples_in_the_reference_of_scenes_have_the_types_of_the_schema() {
+    let mut n_examples = 0;
+    for row in reference_table("docs/scenes.md", "A picture that plays") {
+        let Some(example) = code_spans(&row[1]).next() else {
+            continue;
+        };
+        let key = code_spans(&row[0]).next().and_then(SceneKey::from_name);
+        let prefixes: &[&str] = match key.expect("the row names a key").spec().value_type {
+            ValueType::String => &["\""],
+            ValueType::Strings => &["[\""],
+            ValueType::StringsOrTrue => &["[\"", "true"],
+            ValueType::Integers => &["[1", "[2", "[3", "[4", "[5", "[6", "[7", "[8", "[9"],
+            ValueType::Table => &["{"],
+            ValueType::Tables => &["[{"],
+        };
+        assert!(
+            prefixes.iter().any(|prefix| example.starts_with(prefix)),
+            "{}: {example}",
+            row[0]
+        );
+        n_examples += 1;
+    }
+    assert!(n_examples > 10, "the examples are written differently now");
+}
+
+#[test]
+fn the_reference_of_slides_lists_exactly_the_columns_of_the_schema() {
+    let mut documented = Vec::new();
+    for row in reference_table("docs/decks.md", "slides.tsv") {
+        let is_optional = row[1].starts_with("optional:");
+        documented.extend(code_spans(&row[0]).map(|header| (header.to_string(), is_optional)));
+    }
+    let mut expected: Vec<(String, bool)> = COLUMNS
+        .iter()
+        .map(|column| (format!("{}:{}", column.name, column.kind), column.optional))
+        .collect();
+
+    documented.sort();
+    expected.sort();
+    assert_eq!(documented, expected);
+}
+
+/// Returns the cells of the first table under a heading, without its header.
+fn reference_table(page: &str, heading: &str) -> Vec<Vec<String>> {
+    let text = fs::read_to_string(root().join(page)).expect("it is text");
+    let section = text
+        .lines()
+        .skip_while(|line| line.strip_prefix("## ") != Some(heading));
+    let table = section
+        .skip_while(|line| !line.starts_with('|'))
+        .take_while(|line| line.starts_with('|'));
+
+    // The first two lines are the header and the rule below it.
+    table
+        .skip(2)
+        .map(|line| {
+            line.trim_matches(['|', ' '])
+                .split(" | ")
+                .map(str::to_string)
+                .collect()
+        })
+        .collect()
+}
+
+fn code_spans(markdown: &str) -> impl Iterator<Item = &str> {
+    markdown.split('`').skip(1).step_by(2)
 }
 
 /// A newcomer who follows a page.

@@ -4,6 +4,7 @@
 use crate::deck::{HEADER, build, built, inputs, page, paxos};
 use crate::foretold;
 use synod::protocol::value::Value;
+use synod::scene::schema::{ProtocolUse, SceneKey, ValueType};
 use synod::site::Inputs;
 use synod::verify::cache::ResultCache;
 
@@ -905,5 +906,82 @@ fn keys_that_have_no_effect_are_warnings() {
         assert!(site.is_some(), "{messages}");
         assert!(messages.contains(expected), "{keys}: {messages}");
         assert_eq!(messages.is_empty(), expected.is_empty(), "{messages}");
+    }
+}
+
+/// Returns a line that sets a key to some value of its type.
+fn sample_line(key: SceneKey) -> String {
+    let value = match (key, key.spec().value_type) {
+        (SceneKey::Names, _) => "{ client = \"x\" }",
+        (SceneKey::Numbers, _) => "{ x = [1] }",
+        (SceneKey::Guess, _) => "[{ say = \"x\" }]",
+        (_, ValueType::String) => "\"x\"",
+        (_, ValueType::Strings | ValueType::StringsOrTrue) => "[\"x\"]",
+        (_, ValueType::Integers) => "[1]",
+        (_, ValueType::Table) => "{ x = 1 }",
+        (_, ValueType::Tables) => "[{ say = \"x\", do = \"x\" }]",
+    };
+    format!("{} = {value}\n", key.name())
+}
+
+#[test]
+fn every_key_is_reported_where_the_schema_does_not_allow_it() {
+    for key in SceneKey::ALL {
+        let (protocol, expected, builds) = match key.spec().protocol {
+            ProtocolUse::Optional => continue,
+            ProtocolUse::Required => ("", "no protocol, so it cannot play anything", false),
+            ProtocolUse::Expected => ("", "` is ignored", true),
+            ProtocolUse::Forbidden => ("protocol = \"p\"\n", "only for pictures that stand", false),
+        };
+        let line = sample_line(*key);
+        let scenes = format!("[scene.a]\ncast = {{ client = 1 }}\n{protocol}{line}");
+        let (site, messages) = build(&inputs(b"title\tsubtitle\tscene\nA\tB\ta\n", &scenes));
+        assert!(messages.contains(expected), "{line}{messages}");
+        assert_eq!(site.is_some(), builds, "{line}{messages}");
+    }
+}
+
+#[test]
+fn an_unknown_key_is_answered_with_all_keys_in_the_order_of_the_schema() {
+    let (_, messages) = build(&deck(&format!("{SMALL}zzzzzzzz = 1\n")));
+    let (_, list) = messages.split_once("available:").expect("it lists keys");
+    let listed: Vec<&str> = list.split('`').skip(1).step_by(2).collect();
+    assert_eq!(listed, SceneKey::names_where(|_| true));
+}
+
+/// The second scene has no `cast` of its own at which the error could point.
+#[test]
+fn an_inherited_cast_that_lacks_a_receiver_is_an_error() {
+    let mut deck = playing(ASKING, "");
+    let scenes = "[scene.a]\ncast = { client = 1 }\n\
+                  [scene.b]\nslides = [0]\nafter = \"a\"\nprotocol = \"p\"\n";
+    let files = &mut deck.content.files;
+    files.insert("scenes.toml".to_string(), scenes.into());
+    let (site, messages) = build(&deck);
+    assert!(site.is_none());
+    assert!(messages.contains("but the cast has none"), "{messages}");
+}
+
+#[test]
+fn texts_for_readers_are_labelled_by_their_path() {
+    for (key, path, expected) in [
+        (SceneKey::Story, &["0", "say"][..], Some("sentence 1")),
+        (SceneKey::Story, &["0", "do"], None),
+        (SceneKey::Messages, &["2"], Some("message 3")),
+        (
+            SceneKey::Registers,
+            &["client", "0"],
+            Some("what client holds"),
+        ),
+        (SceneKey::Cluster, &["title"], Some("title of the box")),
+        (SceneKey::Cluster, &["roles", "0"], None),
+        (SceneKey::Never, &[], Some("if nobody can do it")),
+        (SceneKey::Dare, &[], None),
+    ] {
+        assert_eq!(
+            key.text_label(path).as_deref(),
+            expected,
+            "{key:?} {path:?}"
+        );
     }
 }

@@ -274,8 +274,8 @@ impl PlayResolver<'_> {
 
         if let Some((_, place)) = demo.iter().find(|(click, _)| click.at.is_some()) {
             let message = "this demo has times";
-            let help = "write a `story` instead, which needs no times; `synod tell SCENE` prints one \
-                    to start from";
+            let help = "write a `story` instead, which needs no times; `synod tell SCENE` prints \
+                        one to start from";
             reader.warning(place, message, help);
         }
 
