@@ -16,7 +16,7 @@ use synod::scene::schema::{ProtocolUse, SceneKey, ValueType};
 use tempfile::TempDir;
 
 /// A part of a page that can be tested.
-enum Part {
+enum PagePart {
     /// The kind of a code block, and its text.
     Block(String, String),
     /// A word or a command in a sentence.
@@ -27,20 +27,20 @@ enum Part {
 
 struct Page {
     path: PathBuf,
-    parts: Vec<Part>,
+    parts: Vec<PagePart>,
     /// The anchors that links can use after `#`.
     anchors: BTreeSet<String>,
 }
 
 #[test]
 fn links_between_pages_lead_somewhere() {
-    let pages = pages();
+    let pages = read_all_pages();
     let mut tried = 0;
     for page in &pages {
         let links = page.parts.iter().filter_map(|part| match part {
             // GitHub has a page that says where a repository is published.
-            Part::Link(link) if link.starts_with("../../deployments/") => None,
-            Part::Link(link) if !link.contains("://") => Some(link),
+            PagePart::Link(link) if link.starts_with("../../deployments/") => None,
+            PagePart::Link(link) if !link.contains("://") => Some(link),
             _ => None,
         });
         for link in links {
@@ -72,7 +72,7 @@ fn links_between_pages_lead_somewhere() {
 
 #[test]
 fn the_readme_is_short_and_leads_to_every_page() {
-    let pages = pages();
+    let pages = read_all_pages();
     let readme = pages
         .iter()
         .find(|page| page.path.ends_with("README.md"))
@@ -84,18 +84,18 @@ fn the_readme_is_short_and_leads_to_every_page() {
     );
     for page in pages
         .iter()
-        .filter(|page| page.path.starts_with(root().join("docs")))
+        .filter(|page| page.path.starts_with(project_root().join("docs")))
     {
         let path = page
             .path
-            .strip_prefix(root())
+            .strip_prefix(project_root())
             .expect("it is ours")
             .display()
             .to_string();
         let leads = readme
             .parts
             .iter()
-            .any(|part| matches!(part, Part::Link(to) if *to == path));
+            .any(|part| matches!(part, PagePart::Link(to) if *to == path));
         assert!(leads, "the README does not lead to {path}");
     }
 }
@@ -104,7 +104,7 @@ fn the_readme_is_short_and_leads_to_every_page() {
 #[test]
 fn readers_install_the_program_that_was_tested() {
     let mut tried = 0;
-    for page in pages() {
+    for page in read_all_pages() {
         let text = fs::read_to_string(&page.path).expect("it is text");
         for line in text.lines().filter(|line| line.contains("cargo install")) {
             assert!(
@@ -122,9 +122,9 @@ fn readers_install_the_program_that_was_tested() {
 #[test]
 fn files_that_the_documentation_names_exist() {
     let mut tried = 0;
-    for page in pages() {
+    for page in read_all_pages() {
         for part in &page.parts {
-            let Part::Code(path) = part else { continue };
+            let PagePart::Code(path) = part else { continue };
             let ours = [
                 "src/",
                 "crates/",
@@ -140,7 +140,7 @@ fn files_that_the_documentation_names_exist() {
                 .all(|c| c.is_ascii_lowercase() || "/._-".contains(c));
             if is_path && ours.iter().any(|folder| path.starts_with(folder)) {
                 assert!(
-                    root().join(path).exists(),
+                    project_root().join(path).exists(),
                     "{}: {path}",
                     page.path.display()
                 );
@@ -154,20 +154,20 @@ fn files_that_the_documentation_names_exist() {
 #[test]
 fn commands_and_pictures_in_the_documentation_are_current() {
     let mut tried = 0;
-    for page in pages() {
+    for page in read_all_pages() {
         let mut reader = Newcomer::new(&page.path);
         for part in &page.parts {
             match part {
-                Part::Block(kind, text) => tried += reader.follow(kind, text),
-                Part::Link(to) if to.ends_with(".svg") && to.starts_with("pictures/") => {
+                PagePart::Block(kind, text) => tried += reader.follow_block(kind, text),
+                PagePart::Link(to) if to.ends_with(".svg") && to.starts_with("pictures/") => {
                     reader.compare_picture(to);
                 }
-                Part::Code(code) if code.starts_with("synod ") => reader.ask_for_help(code),
-                Part::Link(_) | Part::Code(_) => {}
+                PagePart::Code(code) if code.starts_with("synod ") => reader.ask_for_help(code),
+                PagePart::Link(_) | PagePart::Code(_) => {}
             }
         }
         if reader.has_written {
-            reader.run("synod check", true);
+            reader.run_command("synod check", true);
         }
     }
     assert!(tried > 30, "the blocks are written differently now");
@@ -244,7 +244,7 @@ fn the_reference_of_slides_lists_exactly_the_columns_of_the_schema() {
 
 /// Returns the cells of the first table under a heading, without its header.
 fn reference_table(page: &str, heading: &str) -> Vec<Vec<String>> {
-    let text = fs::read_to_string(root().join(page)).expect("it is text");
+    let text = fs::read_to_string(project_root().join(page)).expect("it is text");
     let section = text
         .lines()
         .skip_while(|line| line.strip_prefix("## ") != Some(heading));
@@ -280,10 +280,10 @@ struct Newcomer<'a> {
 impl Newcomer<'_> {
     fn new(page: &Path) -> Newcomer<'_> {
         let top = TempDir::new().expect("a folder for a test can be made");
-        quick_deck(&top.path().join("content"));
+        copy_quick_deck(&top.path().join("content"));
         fs::create_dir(top.path().join("lessons")).expect("it is new");
         for lesson in ["lessons/one-seat", "lessons/clocks"] {
-            copy(&root().join(lesson), &top.path().join(lesson));
+            copy_folder(&project_root().join(lesson), &top.path().join(lesson));
         }
         let folder = top.path().to_path_buf();
         Newcomer {
@@ -295,20 +295,20 @@ impl Newcomer<'_> {
     }
 
     /// Follows a code block and returns the number of things it did.
-    fn follow(&mut self, kind: &str, text: &str) -> usize {
+    fn follow_block(&mut self, kind: &str, text: &str) -> usize {
         match kind.split(' ').collect::<Vec<_>>()[..] {
             ["sh"] => {
                 let ours = text.lines().filter(|line| line.starts_with("synod"));
-                ours.map(|line| self.run(line, true)).count()
+                ours.map(|line| self.run_command(line, true)).count()
             }
             ["console"] => {
                 let commands = text.split("$ ").skip(1);
                 commands.map(|command| self.compare_output(command)).count()
             }
-            [_, ">", file] => self.write(file, text),
+            [_, ">", file] => self.write_file(file, text),
             [_, ">>", file] => {
-                let before = self.read(file);
-                self.write(file, &(before + text))
+                let before = self.read_file(file);
+                self.write_file(file, &(before + text))
             }
             ["diff", file] => {
                 let side = |other: char| -> String {
@@ -317,25 +317,25 @@ impl Newcomer<'_> {
                         .map(|line| format!("{}\n", line.get(1..).unwrap_or_default()))
                         .collect()
                 };
-                let (before, old) = (self.read(file), side('+'));
+                let (before, old) = (self.read_file(file), side('+'));
                 let place = self.page.display();
                 assert_eq!(
                     before.matches(&old).count(),
                     1,
                     "{place}: {file} has no\n{old}"
                 );
-                self.write(file, &before.replace(&old, &side('-')))
+                self.write_file(file, &before.replace(&old, &side('-')))
             }
             _ => 0,
         }
     }
 
-    fn read(&self, file: &str) -> String {
+    fn read_file(&self, file: &str) -> String {
         let text = fs::read_to_string(self.folder.join(file));
         text.unwrap_or_else(|error| panic!("{}: {file}: {error}", self.page.display()))
     }
 
-    fn write(&mut self, file: &str, text: &str) -> usize {
+    fn write_file(&mut self, file: &str, text: &str) -> usize {
         self.has_written = true;
         fs::write(self.folder.join(file), text).expect("it can be written");
         1
@@ -343,17 +343,17 @@ impl Newcomer<'_> {
 
     /// Runs a line in a shell and returns its output. For commands that never end or open a
     /// browser, this only checks that the arguments are valid.
-    fn run(&mut self, line: &str, succeeds: bool) -> String {
+    fn run_command(&mut self, line: &str, succeeds: bool) -> String {
         let line = line.split(" #").next().unwrap_or_default().trim();
         let help = if line.contains("synod watch") {
             " --help"
         } else {
             ""
         };
-        let stands = self.top.path().join("stands");
+        let cwd_file = self.top.path().join("cwd_file");
         let script = format!(
             "{line}{help} 2>&1; code=$?; pwd > '{}'; exit $code",
-            stands.display()
+            cwd_file.display()
         );
         let ours = Path::new(synod_binary())
             .parent()
@@ -369,24 +369,24 @@ impl Newcomer<'_> {
             .current_dir(&self.folder)
             .env("PATH", path);
         let output = shell.output().expect("there is a shell");
-        let said = String::from_utf8_lossy(&output.stdout).into_owned();
+        let printed = String::from_utf8_lossy(&output.stdout).into_owned();
         let place = self.page.display();
         assert!(
             output.status.success() || !succeeds,
-            "{place}: `{line}` fails:\n{said}"
+            "{place}: `{line}` fails:\n{printed}"
         );
-        self.folder = fs::read_to_string(stands)
+        self.folder = fs::read_to_string(cwd_file)
             .expect("it was written")
             .trim_end()
             .into();
-        said
+        printed
     }
 
     /// Runs a command and compares its output with the lines below it.
     fn compare_output(&mut self, command: &str) {
         let (line, expected) = command.split_once('\n').unwrap_or((command, ""));
-        let said = self.run(line, false);
-        let mut rest = said.trim();
+        let printed = self.run_command(line, false);
+        let mut rest = printed.trim();
         let mut parts = expected.trim().split('…');
         let first = parts.next().unwrap_or_default();
         let mut is_same = rest.starts_with(first);
@@ -402,7 +402,7 @@ impl Newcomer<'_> {
         let page = self.page.display();
         assert!(
             is_same,
-            "{page}: `{line}` does not print\n{expected}\nbut\n{said}"
+            "{page}: `{line}` does not print\n{expected}\nbut\n{printed}"
         );
     }
 
@@ -417,30 +417,30 @@ impl Newcomer<'_> {
         let (_, scene) = name
             .split_once('-')
             .expect("the step comes before the scene");
-        self.run("synod --quiet", true);
-        let svg = self.run(&format!("synod picture {scene}"), true);
+        self.run_command("synod --quiet", true);
+        let svg = self.run_command(&format!("synod picture {scene}"), true);
         expect_file![file].assert_eq(&svg);
     }
 
     /// Checks that a command in a sentence exists, by asking for its help.
     fn ask_for_help(&mut self, command: &str) {
-        self.run(&format!("{command} --help"), true);
+        self.run_command(&format!("{command} --help"), true);
     }
 }
 
-/// All pages of the documentation.
-fn pages() -> Vec<Page> {
-    let mut paths = vec![root().join("crates/protocol/LANGUAGE.md")];
-    for folder in [root(), root().join("docs")] {
+/// Parses all pages of the documentation.
+fn read_all_pages() -> Vec<Page> {
+    let mut paths = vec![project_root().join("crates/protocol/LANGUAGE.md")];
+    for folder in [project_root(), project_root().join("docs")] {
         let entries = fs::read_dir(folder).expect("the folder is there");
         let entries = entries.map(|entry| entry.expect("it can be listed").path());
         paths.extend(entries.filter(|path| path.extension().is_some_and(|end| end == "md")));
     }
     paths.sort();
-    paths.into_iter().map(page).collect()
+    paths.into_iter().map(parse_page).collect()
 }
 
-fn page(path: PathBuf) -> Page {
+fn parse_page(path: PathBuf) -> Page {
     let text = fs::read_to_string(&path).expect("it is text");
     let (mut parts, mut anchors) = (Vec::new(), BTreeSet::new());
     // The kind and text of the code block or heading that is currently open.
@@ -452,19 +452,19 @@ fn page(path: PathBuf) -> Page {
             }
             Event::Start(Tag::Heading { .. }) => open = Some(Default::default()),
             Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
-                parts.push(Part::Link(dest_url.to_string()));
+                parts.push(PagePart::Link(dest_url.to_string()));
             }
             Event::Text(text) | Event::Code(text) if open.is_some() => {
                 open.as_mut().expect("one is open").1.push_str(&text);
             }
-            Event::Code(code) => parts.push(Part::Code(code.to_string())),
+            Event::Code(code) => parts.push(PagePart::Code(code.to_string())),
             Event::End(TagEnd::CodeBlock) => {
                 let (kind, text) = open.take().expect("it was opened");
-                parts.push(Part::Block(kind, text));
+                parts.push(PagePart::Block(kind, text));
             }
             Event::End(TagEnd::Heading(_)) => {
                 let (_, heading) = open.take().expect("it was opened");
-                anchors.insert(anchor(&heading));
+                anchors.insert(github_anchor(&heading));
             }
             _ => {}
         }
@@ -476,8 +476,8 @@ fn page(path: PathBuf) -> Page {
     }
 }
 
-/// The anchor that GitHub gives a heading.
-fn anchor(heading: &str) -> String {
+/// Returns the anchor that GitHub gives a heading.
+fn github_anchor(heading: &str) -> String {
     let letters = heading.to_lowercase().replace(' ', "-");
     letters
         .chars()
@@ -486,8 +486,8 @@ fn anchor(heading: &str) -> String {
 }
 
 /// Copies our deck about Paxos with only one scene that plays, and without long searches.
-fn quick_deck(to: &Path) {
-    copy(&root().join("content"), to);
+fn copy_quick_deck(to: &Path) {
+    copy_folder(&project_root().join("content"), to);
     let change = |path: PathBuf, change: &dyn Fn(&str) -> String| {
         let text = fs::read_to_string(&path).expect("it is text");
         fs::write(path, change(&text)).expect("it can be written");
@@ -511,19 +511,19 @@ fn quick_deck(to: &Path) {
     }
 }
 
-fn copy(from: &Path, to: &Path) {
+fn copy_folder(from: &Path, to: &Path) {
     fs::create_dir(to).expect("it is new");
     for entry in fs::read_dir(from).expect("the folder is there") {
         let entry = entry.expect("it can be listed");
         let (from, to) = (entry.path(), to.join(entry.file_name()));
         if from.is_dir() {
-            copy(&from, &to);
+            copy_folder(&from, &to);
         } else {
             fs::copy(from, to).expect("it can be copied");
         }
     }
 }
 
-fn root() -> PathBuf {
+fn project_root() -> PathBuf {
     PathBuf::from(env!("SYNOD_ROOT"))
 }

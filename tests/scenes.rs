@@ -8,8 +8,8 @@ use synod::scene::schema::{ProtocolUse, SceneKey, ValueType};
 use synod::site::Inputs;
 use synod::verify::cache::ResultCache;
 
-/// A deck with one slide whose scene plays Paxos, without the protocol's large searches.
-fn deck(scene: &str) -> Inputs {
+/// Returns a deck with one slide whose scene plays Paxos, without the protocol's large searches.
+fn paxos_deck(scene: &str) -> Inputs {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let scenes = format!("[scene.a]\nslides = [0]\nprotocol = \"paxos\"\n{scene}");
     let mut deck = inputs(table.as_bytes(), &scenes);
@@ -23,7 +23,7 @@ const SMALL: &str = "cast = { client = 2, proposer = 2, acceptor = 3, learner = 
 
 #[test]
 fn a_scene_without_a_line_may_break_and_shows_how() {
-    let deck = deck(&format!(
+    let deck = paxos_deck(&format!(
         "{SMALL}without = [\"adopt\"]\nfind = \"elections_agree\"\n"
     ));
     let (site, messages) = build(&deck);
@@ -68,7 +68,7 @@ fn a_run_that_breaks_a_claim_or_reaches_a_goal_stops_there_and_says_whose_values
             '✕',
         ),
     ] {
-        let (site, messages) = build(&deck(&format!("{SMALL}{scene}")));
+        let (site, messages) = build(&paxos_deck(&format!("{SMALL}{scene}")));
         let site = site.unwrap_or_else(|| panic!("{messages}"));
         let (slide, paper) = (page(&site, "index.html"), page(&site, "print.html"));
         for text in [&slide, &paper] {
@@ -98,9 +98,9 @@ fn a_claim_about_steps_is_broken_in_its_own_words() {
     let protocol = "role shop\n    price = 1\n    action sell by hand\n        when price = 1\n        \
                     price = 0\nnever decreases shop.price\n    say \"It sells at an old price.\"\n";
     let scene = "cast = { shop = 1 }\nfind = \"shop.price\"\n";
-    let page = page(&built(&playing(protocol, scene)), "index.html");
+    let page = page(&built(&deck_with_protocol(protocol, scene)), "index.html");
     let said = "✕ It sells at an old price: shop 1 had price 1 and now has price 0.";
-    assert!(page.contains(said), "{:?}", told(&page));
+    assert!(page.contains(said), "{:?}", step_sentences(&page));
 }
 
 #[test]
@@ -108,9 +108,9 @@ fn a_claim_about_steps_without_words_says_who_has_changed_and_how() {
     let protocol = "role shop\n    price = 1\n    action sell by hand\n        when price = 1\n        \
                     price = 0\nnever decreases shop.price\n";
     let scene = "cast = { shop = 1 }\nfind = \"shop.price\"\n";
-    let page = page(&built(&playing(protocol, scene)), "index.html");
+    let page = page(&built(&deck_with_protocol(protocol, scene)), "index.html");
     let said = "✕ Shop 1 had price 1 and now has price 0.";
-    assert!(page.contains(said), "{:?}", told(&page));
+    assert!(page.contains(said), "{:?}", step_sentences(&page));
 }
 
 /// Protocols of earlier versions say `processs`, which was the plural then, and may use the new one
@@ -130,15 +130,15 @@ fn roles_have_english_plurals_and_protocols_may_use_the_former_ones() {
              price = 0\ninvariant cheap\n    all {claim}\n"
         );
         let scene = "cast = { process = 3 }\n";
-        let page = page(&built(&playing(&protocol, scene)), "index.html");
-        assert!(page.contains("3 processes"), "{:?}", told(&page));
+        let page = page(&built(&deck_with_protocol(&protocol, scene)), "index.html");
+        assert!(page.contains("3 processes"), "{:?}", step_sentences(&page));
     }
 }
 
 #[test]
 fn a_scene_may_play_without_showing_what_actors_hold() {
     for (registers, shows) in [("", true), ("registers = {}\n", false)] {
-        let (site, messages) = build(&deck(&format!("{SMALL}{registers}")));
+        let (site, messages) = build(&paxos_deck(&format!("{SMALL}{registers}")));
         let site = site.unwrap_or_else(|| panic!("{messages}"));
         let slide = page(&site, "index.html");
         assert_eq!(slide.contains("class=\"value"), shows, "{registers}");
@@ -150,7 +150,7 @@ fn a_scene_may_play_without_showing_what_actors_hold() {
 fn a_scene_may_have_a_line_for_each_actor() {
     let story = "picture = \"lines\"\nstory = [\n  { say = \"A\", do = \"client 1\" },\n  \
                  { say = \"B\", until = \"proposer 1 gets request\" },\n]\n";
-    let (site, messages) = build(&deck(&format!("{SMALL}{story}")));
+    let (site, messages) = build(&paxos_deck(&format!("{SMALL}{story}")));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let events = |html: &str| html.matches("<circle cx").count();
     let slide = page(&site, "index.html");
@@ -171,7 +171,7 @@ fn a_scene_may_have_a_line_for_each_actor() {
 
 #[test]
 fn readers_see_what_a_protocol_says_to_them_and_no_other_comments() {
-    let mut deck = deck(SMALL);
+    let mut deck = paxos_deck(SMALL);
     let protocol = deck
         .content
         .files
@@ -193,7 +193,7 @@ fn readers_see_what_a_protocol_says_to_them_and_no_other_comments() {
         "{slide}"
     );
     assert!(slide.contains("line") && !slide.contains("Private.") && !slide.contains("Hidden."));
-    // A mistake is reported where it is.
+    // An error is reported where it is.
     let files = &mut deck.content.files;
     files.insert(
         "protocols/paxos.protocol".to_string(),
@@ -212,7 +212,7 @@ fn readers_see_what_a_protocol_says_to_them_and_no_other_comments() {
 fn a_scene_finds_the_run_that_reaches_a_goal() {
     for drive in ["step", "auto"] {
         let scene = format!("{SMALL}drive = \"{drive}\"\nfind = \"duel\"\n");
-        let (site, messages) = build(&deck(&scene));
+        let (site, messages) = build(&paxos_deck(&scene));
         assert!(site.is_some(), "{drive}: {messages}");
     }
 }
@@ -226,7 +226,7 @@ fn a_scene_finds_as_short_a_run_where_no_message_is_dead() {
                 faults = [\"kill\", \"restart\"]\nlimits = { tries = 1 }\nbudget = { states = 1000000 }\n";
     let run = |label: &str, keeps: &dyn Fn(&&str) -> bool| {
         let scene = format!("{cast}without = [\"{label}\"]\nfind = \"elections_agree\"\n");
-        let mut deck = deck(&scene);
+        let mut deck = paxos_deck(&scene);
         let lines: Vec<String> = paxos()
             .lines()
             .filter(keeps)
@@ -277,7 +277,7 @@ fn a_scene_finds_as_short_a_run_where_no_message_is_dead() {
 fn a_search_begins_where_the_story_ends() {
     let told = |story: &str| {
         let scene = format!("{SMALL}without = [\"adopt\"]\n{story}find = \"elections_agree\"\n");
-        let (site, messages) = build(&deck(&scene));
+        let (site, messages) = build(&paxos_deck(&scene));
         let site = site.unwrap_or_else(|| panic!("{messages}"));
         let page = page(&site, "index.html");
         let (_, told) = page.split_once("id=\"told\"><li>").expect("it has a story");
@@ -301,7 +301,7 @@ fn a_search_begins_where_the_story_ends() {
 #[test]
 fn a_goal_that_no_run_reaches_is_a_mistake_of_the_scene() {
     let scene = "cast = { client = 1, proposer = 1, acceptor = 1, learner = 1 }\nfind = \"duel\"\n";
-    let (site, messages) = build(&deck(scene));
+    let (site, messages) = build(&paxos_deck(scene));
     assert!(site.is_none());
     assert!(
         messages.contains("no run of this scene leads to `duel`"),
@@ -315,7 +315,7 @@ fn a_goal_that_no_run_reaches_is_a_mistake_of_the_scene() {
 fn a_scene_has_limits_of_its_own() {
     let scene = |limits: &str| {
         let cast = "cast = { client = 1, proposer = 2, acceptor = 1, learner = 1 }";
-        deck(&format!("{cast}\n{limits}\nfind = \"duel\"\n"))
+        paxos_deck(&format!("{cast}\n{limits}\nfind = \"duel\"\n"))
     };
     let (site, messages) = build(&scene("limits = { tries = 2 }"));
     assert!(site.is_some(), "{messages}");
@@ -330,7 +330,7 @@ fn a_scene_has_limits_of_its_own() {
 #[test]
 fn a_scene_is_searched_as_far_as_its_budget_says() {
     let counted = |budget: &str| {
-        let (site, messages) = build(&deck(&format!("{SMALL}{budget}")));
+        let (site, messages) = build(&paxos_deck(&format!("{SMALL}{budget}")));
         let checks = site.unwrap_or_else(|| panic!("{messages}")).checks.clone();
         ResultCache::read(&checks)
             .facts
@@ -346,7 +346,7 @@ fn a_scene_is_searched_as_far_as_its_budget_says() {
 
 #[test]
 fn a_protocol_that_breaks_fails_the_build_with_the_run_that_breaks_it() {
-    let mut deck = deck(SMALL);
+    let mut deck = paxos_deck(SMALL);
     let broken = paxos().replace(">= majority(acceptors)      @quorum", ">= 1      @quorum");
     deck.content
         .files
@@ -384,9 +384,9 @@ fn the_dead_are_not_exchanged_with_the_living() {
 const FINDS: &str =
     "cast = { client = 1, proposer = 1, acceptor = 3, learner = 1 }\nfind = \"election\"\n";
 
-/// The cached search results of a deck with the runs replaced. Everything else in the cache is
+/// Returns the cached search results with the runs replaced. Everything else in the cache is
 /// still valid.
-fn forged(checks: &str, run: &str) -> String {
+fn replace_cached_runs(checks: &str, run: &str) -> String {
     let kept = synod::verify::cache::ResultCache::read(checks);
     let mut forged = kept.clone();
     for facts in forged.facts.values_mut() {
@@ -403,11 +403,11 @@ fn forged(checks: &str, run: &str) -> String {
 /// again.
 #[test]
 fn a_run_that_was_kept_is_played_before_it_is_believed() {
-    let deck = deck(FINDS);
+    let deck = paxos_deck(FINDS);
     let site = build(&deck).0.expect("it builds");
     for run in ["", "4000000000", "0.0.0.0", "1"] {
         let again = Inputs {
-            checks: forged(&site.checks, run),
+            checks: replace_cached_runs(&site.checks, run),
             ..deck.clone()
         };
         assert_ne!(again.checks, site.checks);
@@ -425,7 +425,7 @@ fn a_run_that_was_kept_is_played_before_it_is_believed() {
 /// A damaged cache is not the author's mistake, so nothing is reported.
 #[test]
 fn what_was_kept_and_is_damaged_is_searched_again() {
-    let deck = deck(FINDS);
+    let deck = paxos_deck(FINDS);
     let site = build(&deck).0.expect("it builds");
     for at in (0..site.checks.len()).step_by(7) {
         let mut damaged = site.checks.clone().into_bytes();
@@ -440,8 +440,8 @@ fn what_was_kept_and_is_damaged_is_searched_again() {
     }
 }
 
-/// A deck with one slide whose scene plays this protocol.
-fn playing(protocol: &str, scene: &str) -> Inputs {
+/// Returns a deck with one slide whose scene plays this protocol.
+fn deck_with_protocol(protocol: &str, scene: &str) -> Inputs {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
     let scenes = format!("[scene.a]\nslides = [0]\nprotocol = \"p\"\n{scene}");
     let mut deck = inputs(table.as_bytes(), &scenes);
@@ -452,8 +452,8 @@ fn playing(protocol: &str, scene: &str) -> Inputs {
     deck
 }
 
-/// The sentences in a slide's list of steps.
-fn told(page: &str) -> Vec<&str> {
+/// Returns the sentences in a slide's list of steps.
+fn step_sentences(page: &str) -> Vec<&str> {
     let list = page
         .split("<ol class=\"story\">")
         .nth(1)
@@ -499,18 +499,18 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
     let scene = |demo: &[&str]| {
         format!("cast = {{ client = 1, server = 1 }}\ndrive = \"auto\"\ndemo = {demo:?}\n")
     };
-    let (site, messages) = build(&playing(ASKING, &scene(&demo)));
+    let (site, messages) = build(&deck_with_protocol(ASKING, &scene(&demo)));
     assert!(
         site.is_none() && messages.contains("this click does nothing"),
         "it never crashed"
     );
     let mut demo = demo.to_vec();
     demo.pop();
-    let (site, messages) = build(&playing(ASKING, &scene(&demo)));
+    let (site, messages) = build(&deck_with_protocol(ASKING, &scene(&demo)));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let slide = page(&site, "index.html");
     assert_eq!(
-        told(&slide),
+        step_sentences(&slide),
         [
             "Client 1 asks.",
             "Server 1 is isolated.",
@@ -536,7 +536,7 @@ fn a_message_is_lost_if_its_sender_or_its_receiver_is_isolated_when_it_would_arr
     let paper = page(&site, "print.html");
     assert!(paper.contains("class=\"server isolated\""), "{paper}");
     let start = "start = [\"isolate server 1\"]\nfaults = [\"heal\"]\n";
-    let (site, messages) = build(&playing(ASKING, &(scene(&["client 1"]) + start)));
+    let (site, messages) = build(&deck_with_protocol(ASKING, &(scene(&["client 1"]) + start)));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let slide = page(&site, "index.html");
     assert!(slide.contains("class=\"server isolated\""), "{slide}");
@@ -594,10 +594,10 @@ fn a_split_network_has_two_sides_and_clients_reach_both() {
 fn a_message_that_is_duplicated_arrives_twice() {
     let scene = "cast = { client = 1, server = 1 }\ndrive = \"auto\"\n\
         demo = [\"client 1\", \"duplicate client 1 > server 1 @ 0ms\"]\n";
-    let (site, messages) = build(&playing(ASKING, scene));
+    let (site, messages) = build(&deck_with_protocol(ASKING, scene));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let slide = page(&site, "index.html");
-    let told = told(&slide);
+    let told = step_sentences(&slide);
     assert_eq!(
         told[1],
         "The message “ask” from client 1 to server 1 is sent twice."
@@ -618,7 +618,7 @@ fn a_message_shows_what_its_protocol_says() {
     let shown = format!("{send} as \"first ask\" if answers = 0 else \"ask after {{answers}}\"");
     let scene = "cast = { client = 1, server = 1 }\ndrive = \"auto\"\n\
         demo = [\"client 1\", \"client 1 @ 9s\"]\n";
-    let (site, messages) = build(&playing(&ASKING.replace(send, &shown), scene));
+    let (site, messages) = build(&deck_with_protocol(&ASKING.replace(send, &shown), scene));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let (slide, paper) = (page(&site, "index.html"), page(&site, "print.html"));
     for words in [">first ask</text>", ">ask after 1</text>"] {
@@ -631,11 +631,11 @@ fn a_message_shows_what_its_protocol_says() {
 fn a_message_to_who_has_crashed_is_lost() {
     let scene = "cast = { client = 1, server = 1 }\ndrive = \"auto\"\n\
         demo = [\"client 1\", \"kill server 1 @ 0ms\"]\n";
-    let (site, messages) = build(&playing(ASKING, scene));
+    let (site, messages) = build(&deck_with_protocol(ASKING, scene));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
     let slide = page(&site, "index.html");
     assert_eq!(
-        told(&slide),
+        step_sentences(&slide),
         [
             "Client 1 asks.",
             "Server 1 crashes.",
@@ -672,12 +672,12 @@ fn a_scene_finds_what_breaks_where_readers_may_duplicate_messages() {
                  faults = [{faults}]\nfind = \"once\"\n"
             )
         };
-        let deck = playing(PAYING, &scene("\"duplicate\""));
+        let deck = deck_with_protocol(PAYING, &scene("\"duplicate\""));
         let (site, messages) = build(&deck);
         let site = site.unwrap_or_else(|| panic!("{messages}"));
         let slide = page(&site, "index.html");
         assert_eq!(
-            told(&slide),
+            step_sentences(&slide),
             [
                 "Client 1 pays.",
                 "The message “pay” from client 1 to server 1 is sent twice.",
@@ -693,7 +693,7 @@ fn a_scene_finds_what_breaks_where_readers_may_duplicate_messages() {
             slide,
             page(&build(&again).0.expect("it builds"), "index.html")
         );
-        let (site, messages) = build(&playing(PAYING, &scene("\"drop\", \"isolate\"")));
+        let (site, messages) = build(&deck_with_protocol(PAYING, &scene("\"drop\", \"isolate\"")));
         assert!(
             site.is_none() && messages.contains("no run of this scene leads to"),
             "{messages}"
@@ -724,7 +724,7 @@ search every order of 1 client, 1 server
 ";
     let scene = "cast = { client = 1, server = 1 }\nswitches = [\"once\"]\n";
     let of = |text: &str, checks: &str| {
-        let mut deck = deck(scene);
+        let mut deck = paxos_deck(scene);
         deck.content
             .files
             .insert("protocols/paxos.protocol".into(), text.into());
@@ -797,7 +797,7 @@ fn a_scene_shows_what_breaks_because_of_its_cast_or_a_limit() {
         "cast = { node = 2 }\n",
         "cast = { node = 3 }\nlimits = { most = 3 }\n",
     ] {
-        let (site, messages) = build(&playing(LEAVING, scene));
+        let (site, messages) = build(&deck_with_protocol(LEAVING, scene));
         assert!(
             site.is_none() && messages.contains("`somebody` does not hold"),
             "{messages}"
@@ -806,12 +806,12 @@ fn a_scene_shows_what_breaks_because_of_its_cast_or_a_limit() {
             messages.contains("write `find = \"somebody\"`"),
             "{messages}"
         );
-        let deck = playing(LEAVING, &format!("{scene}find = \"somebody\"\n"));
+        let deck = deck_with_protocol(LEAVING, &format!("{scene}find = \"somebody\"\n"));
         let (site, messages) = build(&deck);
         let site = site.unwrap_or_else(|| panic!("{messages}"));
         let slide = page(&site, "index.html");
         assert!(
-            told(&slide)
+            step_sentences(&slide)
                 .last()
                 .is_some_and(|last| last.ends_with("✕ Nobody is left."))
         );
@@ -831,7 +831,7 @@ fn a_scene_shows_what_breaks_because_of_its_cast_or_a_limit() {
 fn a_scene_shows_what_breaks_if_channels_do_not_keep_order() {
     let cast = "cast = { writer = 1, reader = 1 }\n";
     let finds = format!("{cast}find = \"in_order\"\n");
-    let (site, messages) = build(&playing(READING, &finds));
+    let (site, messages) = build(&deck_with_protocol(READING, &finds));
     assert!(
         site.is_none() && messages.contains("no run of this scene leads to"),
         "{messages}"
@@ -846,7 +846,7 @@ fn a_scene_shows_what_breaks_if_channels_do_not_keep_order() {
             "“in order” does not hold",
         ),
     ] {
-        let (site, messages) = build(&playing(READING, &scene));
+        let (site, messages) = build(&deck_with_protocol(READING, &scene));
         let slide = page(&site.unwrap_or_else(|| panic!("{messages}")), "index.html");
         assert!(slide.contains(shows), "{scene}: {slide}");
     }
@@ -865,7 +865,7 @@ fn a_claim_that_breaks_before_anybody_clicks_is_broken_when_the_slide_opens() {
     ] {
         let scene = format!("cast = {{ node = 2 }}\ndrive = \"auto\"\nfind = \"{find}\"\n");
         let text = format!("{role}{claim}search every order of 1 node\n");
-        let (site, messages) = build(&playing(&text, &scene));
+        let (site, messages) = build(&deck_with_protocol(&text, &scene));
         let told = format!("`{find}` is already {is_so} when the slide opens");
         assert!(site.is_none() && messages.contains(&told), "{messages}");
     }
@@ -875,7 +875,7 @@ fn a_claim_that_breaks_before_anybody_clicks_is_broken_when_the_slide_opens() {
 #[test]
 fn a_search_for_a_run_goes_on_when_the_budget_is_used_up() {
     let scene = format!("{SMALL}find = \"duel\"\nbudget = {{ states = 9, orders = 1 }}\n");
-    let (site, messages) = build(&deck(&scene));
+    let (site, messages) = build(&paxos_deck(&scene));
     assert!(site.is_some(), "{messages}");
 }
 
@@ -943,7 +943,7 @@ fn every_key_is_reported_where_the_schema_does_not_allow_it() {
 
 #[test]
 fn an_unknown_key_is_answered_with_all_keys_in_the_order_of_the_schema() {
-    let (_, messages) = build(&deck(&format!("{SMALL}zzzzzzzz = 1\n")));
+    let (_, messages) = build(&paxos_deck(&format!("{SMALL}zzzzzzzz = 1\n")));
     let (_, list) = messages.split_once("available:").expect("it lists keys");
     let listed: Vec<&str> = list.split('`').skip(1).step_by(2).collect();
     assert_eq!(listed, SceneKey::names_where(|_| true));
@@ -952,7 +952,7 @@ fn an_unknown_key_is_answered_with_all_keys_in_the_order_of_the_schema() {
 /// The second scene has no `cast` of its own at which the error could point.
 #[test]
 fn an_inherited_cast_that_lacks_a_receiver_is_an_error() {
-    let mut deck = playing(ASKING, "");
+    let mut deck = deck_with_protocol(ASKING, "");
     let scenes = "[scene.a]\ncast = { client = 1 }\n\
                   [scene.b]\nslides = [0]\nafter = \"a\"\nprotocol = \"p\"\n";
     let files = &mut deck.content.files;

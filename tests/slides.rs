@@ -23,8 +23,8 @@ pub fn read(table: &[u8], found: &mut Diagnostics) -> Vec<Slide> {
     slides::read(&source, &SceneNames::default(), &captions, false, found).shown
 }
 
-/// The title, the number and the page of each slide in a table whose rows are called A, B, …
-fn slides(states: &[&str]) -> Vec<String> {
+/// Returns the title, number and page of each slide in a table whose rows are titled A, B, …
+fn summarize_slides(states: &[&str]) -> Vec<String> {
     let rows = states
         .iter()
         .zip('A'..)
@@ -64,7 +64,7 @@ fn slides_are_sorted_by_number_if_every_row_has_one() {
         ),
         (["", "", ""], ["A 1 index.html", "B 2 2.html", "C 3 3.html"]),
     ] {
-        assert_eq!(slides(&states), expected, "{states:?}");
+        assert_eq!(summarize_slides(&states), expected, "{states:?}");
     }
 }
 
@@ -120,8 +120,8 @@ fn pages_follow_the_order_of_the_slides() {
     }
 }
 
-/// The pages that a table makes, and what they say first.
-fn headings(table: &str) -> Vec<String> {
+/// Returns the pages that a table makes, each with its heading.
+fn page_headings(table: &str) -> Vec<String> {
     let scenes = "[scene.lock]\ncast = { client = 1 }\n[scene.vote]\ncast = { client = 2 }\n";
     let site = built(&inputs(table.as_bytes(), scenes));
     let pages = site.files.iter().filter_map(|(name, page)| {
@@ -137,7 +137,7 @@ fn headings(table: &str) -> Vec<String> {
 #[test]
 fn a_page_keeps_the_name_of_its_scene_when_a_row_is_inserted() {
     let table = "title\tsubtitle\tscene\nA\tB\t\nWho *wins*?\tD\tvote\nTwo\tE\tvote\nOne\tF\tlock\nEnd\tG\t\n";
-    let before = headings(table);
+    let before = page_headings(table);
     let expected = [
         "5.html: End",
         "index.html: A",
@@ -146,7 +146,7 @@ fn a_page_keeps_the_name_of_its_scene_when_a_row_is_inserted() {
         "vote.html: Who <em>wins</em>?",
     ];
     assert_eq!(before, expected);
-    let after = headings(&table.replace("Who", "New\tG\t\nWho"));
+    let after = page_headings(&table.replace("Who", "New\tG\t\nWho"));
     assert_eq!(after.len(), 6);
     assert!(
         before[1..].iter().all(|page| after.contains(page)),
