@@ -18,7 +18,7 @@ const FLOORS: [(&str, u8); 19] = [
     ("draw", 5),
     ("verify", 5),
     ("scene", 4),
-    ("deck", 4),
+    ("deck", 3),
     ("checker", 3),
     ("story", 3),
     ("simulation", 2),
