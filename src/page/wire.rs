@@ -13,6 +13,7 @@ use crate::protocol::claim::ClaimKind;
 use crate::protocol::evaluate::{Choice, SENDS_MAX};
 use crate::protocol::program::{ClaimId, Condition, Expr, MessageId, Program};
 use crate::protocol::value::LIST_MAX;
+use crate::scene::controls::Controls;
 use crate::scene::play::{Dare, Play};
 use crate::scene::verdict;
 use crate::simulation::claims;
@@ -80,6 +81,13 @@ fn serialize_fields(play: &Play) -> Map<String, Value> {
         cluster,
         ..
     } = play;
+    // Without `..`, a new control does not compile until it is sent to the player or left out here.
+    let Controls {
+        reveal,
+        buttons,
+        values,
+        never: _,
+    } = &play.controls;
 
     let cast = program.role_ids().map(|role| cluster.of(role).count());
     // Each timing becomes a string with one digit per number.
@@ -114,11 +122,11 @@ fn serialize_fields(play: &Play) -> Map<String, Value> {
         "claims": serialize_state_claims(play, &judged_by.claims),
         "steps": serialize_step_claims(play, &judged_by.steps),
         "endings": program.outcome.and(play.endings.as_ref()),
-        "reveal": play.controls.reveal,
-        "buttons": play.controls.buttons.iter().map(|button| {
+        "reveal": reveal,
+        "buttons": buttons.iter().map(|button| {
             button.acts.iter().map(|act| click(&Click { at: 0, act: *act })).collect::<Vec<_>>()
         }).collect::<Vec<_>>(),
-        "values": play.controls.values,
+        "values": values,
         "carried": has_message_menus(play).then_some(&program.carried),
         "lacks": play.switchable().filter(|label| play.lacks(label)).collect::<Vec<_>>(),
         "off": play.switchable().filter(|label| play.is_off(label)).collect::<Vec<_>>(),
