@@ -5,6 +5,7 @@ use crate::deck::columns::{COLUMNS, SlideColumn, TextFormat};
 use crate::deck::pages::PageNames;
 use crate::deck::pictures::{self, SceneNames};
 use crate::diagnostic::{Diagnostic, Diagnostics, Place, Source, any_mistake, is_enough, short};
+use crate::table::translation::Translation;
 use crate::table::tsv::{self, Cell, Row, Table};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -177,15 +178,8 @@ pub fn read(
         has_failed |= any_mistake(&diagnostics[n_before..]);
     }
 
-    // Mark the texts of hidden slides as used, so that their translations are not reported as
-    // obsolete.
     if let Some(translation) = captions.translation {
-        for NumberedRow { row, .. } in &order.hidden {
-            let columns = SlideColumn::text_columns().into_iter();
-            for cell in columns.filter_map(|column| cell_in_column(&table, row, column)) {
-                translation.name(cell.text);
-            }
-        }
+        order.mark_hidden_texts_as_used(translation);
     }
 
     // A scene that only a hidden slide shows must not be reported as unused.
@@ -364,6 +358,19 @@ impl<'t> OrderedRows<'t> {
             }
         }
         pages
+    }
+
+    /// Keeps the translations of hidden slides from being reported as obsolete.
+    fn mark_hidden_texts_as_used(&self, translation: &Translation) {
+        let columns = SlideColumn::text_columns();
+        for NumberedRow { row, .. } in &self.hidden {
+            let cells = columns
+                .iter()
+                .filter_map(|column| cell_in_column(self.table, row, *column));
+            for cell in cells {
+                translation.name(cell.text);
+            }
+        }
     }
 
     /// Returns the file name of the page of a visible slide.

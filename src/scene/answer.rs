@@ -100,38 +100,7 @@ pub(crate) fn resolve_answers(
     program: &Program,
     reader: &Reader,
 ) -> Option<Vec<Answer>> {
-    let mut is_valid = true;
-    if !ANSWER_COUNTS.contains(&raw.len())
-        && let Some(first) = raw.first()
-    {
-        let message = format!(
-            "a guess has {} to {} answers",
-            ANSWER_COUNTS.start(),
-            ANSWER_COUNTS.end()
-        );
-        reader.report(Diagnostic::mistake(first.say.place.clone(), message));
-        is_valid = false;
-    }
-
-    if is_valid
-        && let [first, ..] = raw
-        && raw.iter().all(|it| it.right.is_none())
-    {
-        let help = "add `right = true` to one of them, or better `when`, a condition at the end of \
-                    the story, or `always` or `breaks`, the name of a claim about every run";
-        let message = "nothing says which of these answers is right";
-        reader.mistake(&first.say.place, message, help);
-        is_valid = false;
-    }
-
-    for WrittenAnswer { say, .. } in raw {
-        if say.value.chars().count() > ANSWER_CHARS_MAX {
-            let help =
-                format!("use at most {ANSWER_CHARS_MAX} characters, and explain it in the story");
-            reader.mistake(&say.place, "this answer is too long for a button", help);
-            is_valid = false;
-        }
-    }
+    let mut is_valid = check_answer_list(raw, reader);
 
     // New conditions are parsed together after the loop, because the program must know all of them.
     let mut texts: Vec<(&str, Place)> = Vec::new();
@@ -176,6 +145,45 @@ pub(crate) fn resolve_answers(
     }
 
     Some(answers)
+}
+
+/// Checks the number and the length of the answers, and that something says which one is right.
+/// Returns whether they are valid.
+fn check_answer_list(raw: &[WrittenAnswer], reader: &Reader) -> bool {
+    let mut is_valid = true;
+    if !ANSWER_COUNTS.contains(&raw.len())
+        && let Some(first) = raw.first()
+    {
+        let message = format!(
+            "a guess has {} to {} answers",
+            ANSWER_COUNTS.start(),
+            ANSWER_COUNTS.end()
+        );
+        reader.report(Diagnostic::mistake(first.say.place.clone(), message));
+        is_valid = false;
+    }
+
+    if is_valid
+        && let [first, ..] = raw
+        && raw.iter().all(|it| it.right.is_none())
+    {
+        let help = "add `right = true` to one of them, or better `when`, a condition at the end of \
+                    the story, or `always` or `breaks`, the name of a claim about every run";
+        let message = "nothing says which of these answers is right";
+        reader.mistake(&first.say.place, message, help);
+        is_valid = false;
+    }
+
+    for WrittenAnswer { say, .. } in raw {
+        if say.value.chars().count() > ANSWER_CHARS_MAX {
+            let help =
+                format!("use at most {ANSWER_CHARS_MAX} characters, and explain it in the story");
+            reader.mistake(&say.place, "this answer is too long for a button", help);
+            is_valid = false;
+        }
+    }
+
+    is_valid
 }
 
 /// Returns a phrase for the subject of a claim that no single state or step can break.

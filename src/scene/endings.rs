@@ -234,16 +234,7 @@ fn random_clicks_for_step_drive(
         }
 
         if isolates && rng.below(4) == 0 {
-            let actor = ActorId(rng.below(play.cluster.size().into()) as u8);
-            let is_cut_off = run.timeline.world.actors[actor].is_cut_off();
-            let fault = if is_cut_off {
-                Fault::Heal
-            } else {
-                Fault::Isolate
-            };
-            if !World::is_outside(play.rules(), actor) {
-                faults.push(Act::Actor(fault, actor));
-            }
+            faults.extend(random_isolation(play, &run.timeline.world, rng));
         }
 
         for act in faults {
@@ -274,6 +265,18 @@ fn random_clicks_for_step_drive(
         run.record_click(rng.one_of(&offers)?)?;
     }
     None
+}
+
+/// Draws an actor, and returns the click that isolates it, or heals it if it is isolated. Returns
+/// `None` for an actor outside the service.
+fn random_isolation(play: &Play, world: &World, rng: &mut Stream) -> Option<Act> {
+    let actor = ActorId(rng.below(play.cluster.size().into()) as u8);
+    let fault = if world.actors[actor].is_cut_off() {
+        Fault::Heal
+    } else {
+        Fault::Isolate
+    };
+    (!World::is_outside(play.rules(), actor)).then_some(Act::Actor(fault, actor))
 }
 
 /// Picks one of the actors at random, with a probability in proportion to its weight.
