@@ -13,7 +13,7 @@ use crate::protocol::claim::ClaimKind;
 use crate::protocol::evaluate::{Choice, SENDS_MAX};
 use crate::protocol::program::{ClaimId, Condition, Expr, MessageId, Program};
 use crate::protocol::value::LIST_MAX;
-use crate::scene::controls::Controls;
+use crate::scene::controls::{Button, Controls};
 use crate::scene::play::{Dare, Play};
 use crate::scene::verdict;
 use crate::simulation::claims;
@@ -123,26 +123,13 @@ fn serialize_fields(play: &Play) -> Map<String, Value> {
         "steps": serialize_step_claims(play, &judged_by.steps),
         "endings": program.outcome.and(play.endings.as_ref()),
         "reveal": reveal,
-        "buttons": buttons.iter().map(|button| {
-            button.acts.iter().map(|act| click(&Click { at: 0, act: *act })).collect::<Vec<_>>()
-        }).collect::<Vec<_>>(),
+        "buttons": buttons.iter().map(serialize_button).collect::<Vec<_>>(),
         "values": values,
         "carried": has_message_menus(play).then_some(&program.carried),
         "lacks": play.switchable().filter(|label| play.lacks(label)).collect::<Vec<_>>(),
         "off": play.switchable().filter(|label| play.is_off(label)).collect::<Vec<_>>(),
         "limits": named_limits(play),
-        "constants": {
-            "runMs": RUN_MS_MAX,
-            "events": EVENTS_MAX,
-            "messages": MESSAGES_MAX,
-            "acts": ACTS_MAX,
-            "values": LIST_MAX,
-            "sends": SENDS_MAX,
-            "latencyMs": LATENCY_MS,
-            "inOrderMs": IN_ORDER_MS,
-            "travelMs": TRAVEL_MS,
-            "waitMs": WAIT_MS,
-        },
+        "constants": simulation_constants(),
     });
 
     let Value::Object(mut fields) = scene else {
@@ -153,6 +140,28 @@ fn serialize_fields(play: &Play) -> Map<String, Value> {
     fields.insert("told".to_string(), told.into());
     fields.insert("program".to_string(), serialize_program(program));
     fields
+}
+
+/// Returns the bounds and times that the player has to share with the simulation.
+fn simulation_constants() -> Value {
+    json!({
+        "runMs": RUN_MS_MAX,
+        "events": EVENTS_MAX,
+        "messages": MESSAGES_MAX,
+        "acts": ACTS_MAX,
+        "values": LIST_MAX,
+        "sends": SENDS_MAX,
+        "latencyMs": LATENCY_MS,
+        "inOrderMs": IN_ORDER_MS,
+        "travelMs": TRAVEL_MS,
+        "waitMs": WAIT_MS,
+    })
+}
+
+/// Serializes the clicks of a button. The player ignores their time.
+fn serialize_button(button: &Button) -> Vec<Value> {
+    let acts = button.acts.iter();
+    acts.map(|act| click(&Click { at: 0, act: *act })).collect()
 }
 
 /// Returns whether readers can open a menu for a message, which also shows its payload.
