@@ -202,6 +202,12 @@ impl Editor {
         self.ask(&format!("textDocument/{method}"), params)
     }
 
+    fn completion_labels(&mut self, file: &str, offset: usize) -> Vec<String> {
+        let items = self.ask_at("completion", file, offset).expect("it answers");
+        let items: Vec<lsp::CompletionItem> = serde_json::from_value(items).expect("it is a list");
+        items.into_iter().map(|item| item.label).collect()
+    }
+
     /// Waits until a file has mistakes with this text, or none if it is empty.
     fn until(&mut self, file: &str, text: &str) -> Value {
         let (uri, begun) = (self.uri(file), Instant::now());
@@ -558,6 +564,48 @@ fn the_editor_in_a_page_counts_offsets_like_javascript() {
         let response = ask_from_page(text, &json!({ "completions": offset }));
         assert!(response["completions"].is_array());
     }
+}
+
+/// Scenes with unusual headers. The first has an error, and the last a story further down.
+const UNUSUAL_SCENES: &str = r#"[scene.broken]
+faults = [
+["scene"."a b"]
+cast = { client = 1 }
+title = """
+[scene.quoted]
+"""
+[ scene.spaced ]
+protocol = 'paxos'
+cast = { client = 1, proposer = 1, acceptor = 3 }
+[scene.between]
+cast = { client = 1 }
+[[scene.spaced.story]]
+say = 'An acceptor waits.'
+"#;
+
+#[test]
+fn scenes_are_found_however_their_headers_are_written() {
+    let mut editor = Editor::start("paxos");
+    editor.open_text("scenes.toml", UNUSUAL_SCENES);
+    let slides = "title\tsubtitle\tscene\nA\tB\tbetween\nC\tD\tspaced\n";
+    editor.open_text("slides.tsv", slides);
+
+    let offset = slides.len() - 2;
+    let found = editor.ask_at("definition", "slides.tsv", offset);
+    let name = range(UNUSUAL_SCENES, &found.expect("it answers")[0]["range"]);
+    assert_eq!(&UNUSUAL_SCENES[name.start..name.end + 2], "spaced ]");
+
+    let scenes = editor.completion_labels("slides.tsv", offset);
+    for (scene, is_offered) in [("spaced", true), ("between", true), ("quoted", false)] {
+        assert_eq!(scenes.contains(&scene.into()), is_offered, "{scenes:?}");
+    }
+
+    // The story belongs to the scene with the protocol, although another one lies between them.
+    let offset = UNUSUAL_SCENES.find("acceptor waits").expect("it is there");
+    let hover = editor.ask_at("hover", "scenes.toml", offset);
+    assert!(hover.expect("it answers").to_string().contains("A role"));
+    let keys = editor.completion_labels("scenes.toml", UNUSUAL_SCENES.len());
+    assert!(keys.contains(&"until".into()), "{keys:?}");
 }
 
 /// Servers that vote for everybody who asks.

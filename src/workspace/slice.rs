@@ -1,57 +1,67 @@
-//! Leaves out the parts of a deck that make no difference at a place in it, so that it can be read
-//! again while somebody types.
+//! Cuts a deck down to what matters at an offset in one of its files, so that it can be parsed again
+//! while somebody types.
 
+use crate::deck::columns::{Presence, SlideColumn};
 use crate::diagnostic::Source;
 use crate::site::Inputs;
+use crate::table::keyed::quoted;
+use crate::table::toml_syntax::{Section, sections};
 use crate::verify::Searches;
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
 /// The file of all scenes.
 pub const SCENES: &str = "scenes.toml";
 
-/// A file of a deck, with its path as messages show it.
+/// Decodes a text file of a deck. Its source has the path that messages show.
 pub fn text(deck: &Inputs, file: &str) -> Option<Arc<Source>> {
     let bytes = deck.content.files.get(file)?;
     let path = format!("{}/{file}", deck.content.name);
     Some(Source::read(&path, bytes, &mut Vec::new()))
 }
 
-/// The deck without the stories and slides that have nothing to do with the text at `at` in `file`.
-/// Everything that is left in `file` keeps its place.
-pub fn near(deck: &Inputs, file: &str, at: usize) -> Inputs {
-    let mut near = Inputs {
+/// Returns the deck without the stories and slides that do not affect the text at an offset in
+/// `file`. Offsets in `file` stay valid.
+pub fn near(deck: &Inputs, file: &str, offset: usize) -> Inputs {
+    let mut slice = Inputs {
         searches: Searches::Later,
         ..deck.clone()
     };
     let scenes = text(deck, SCENES).map_or(String::new(), |source| source.text.clone());
-    let files = &mut near.content.files;
+    let files = &mut slice.content.files;
 
-    let shorter = if file == SCENES {
-        let slides = b"title\tsubtitle\nA\tB\n";
+    let scenes = if file == SCENES {
         files.retain(|name, _| !name.starts_with("slides."));
-        files.insert("slides.tsv".to_string(), slides.to_vec());
-        only(&scenes, |range| range.start <= at && at <= range.end)
+        files.insert("slides.tsv".to_string(), slides_stub().into_bytes());
+        // The cursor may be at the very end of its scene.
+        keep_scenes(&scenes, |range| {
+            range.start <= offset && offset <= range.end
+        })
     } else {
         // Slides may name any scene, but what happens in it makes no difference to them.
-        let names = all_scenes(&scenes).into_iter().map(|(name, _)| name);
-        names
-            .map(|name| format!("[scene.{name}]\ncast = {{ client = 1 }}\n"))
-            .collect()
+        scene_stubs(&scenes)
     };
-    files.insert(SCENES.to_string(), shorter.into_bytes());
-    near
+    files.insert(SCENES.to_string(), scenes.into_bytes());
+    slice
 }
 
-/// The text with only some of its scenes; the others become spaces.
-pub fn only(text: &str, stays: impl Fn(&Range<usize>) -> bool) -> String {
+/// Replaces scenes by spaces, except those that have a section whose range is selected. Offsets and
+/// line numbers stay the same.
+pub fn keep_scenes(text: &str, is_selected: impl Fn(&Range<usize>) -> bool) -> String {
+    let sections = scene_sections(text);
+    let selected: BTreeSet<&str> = sections
+        .iter()
+        .filter(|section| is_selected(&section.range))
+        .map(|section| section.name.as_str())
+        .collect();
+
     let mut bytes = text.as_bytes().to_vec();
-    for (_, range) in all_scenes(text) {
-        if stays(&range) {
+    for Section { name, range, .. } in &sections {
+        if selected.contains(name.as_str()) {
             continue;
         }
-        // Line breaks stay, so that everything else keeps its line.
-        for byte in &mut bytes[range] {
+        for byte in &mut bytes[range.clone()] {
             if *byte != b'\n' {
                 *byte = b' ';
             }
@@ -60,46 +70,36 @@ pub fn only(text: &str, stays: impl Fn(&Range<usize>) -> bool) -> String {
     String::from_utf8(bytes).expect("whole lines have become spaces")
 }
 
-/// The scenes of `scenes.toml`: their names, and the lines from each header to the next.
-pub fn all_scenes(text: &str) -> Vec<(&str, Range<usize>)> {
-    let mut all: Vec<(&str, Range<usize>)> = Vec::new();
-    let mut at = 0;
-    for line in text.split_inclusive('\n') {
-        let name = line
-            .strip_prefix("[scene.")
-            .and_then(|rest| rest.split([']', '.']).next());
-
-        // `[scene.NAME.story]` belongs to the scene above it.
-        if let Some(name) = name.filter(|name| all.last().is_none_or(|(last, _)| last != name)) {
-            all.push((name, at..at));
-        }
-
-        at += line.len();
-        if let Some((_, range)) = all.last_mut() {
-            range.end = at;
-        }
-    }
-    all
+/// Returns the sections of `scenes.toml`, even if it has errors.
+pub fn scene_sections(text: &str) -> Vec<Section> {
+    sections(text, "scene")
 }
 
-/// The line of a protocol that contains `at`, or the nearest one above it, that is indented by at
-/// most `width` spaces, and everything below that belongs to it.
-pub fn block(text: &str, at: usize, width: usize) -> Range<usize> {
-    let mut block = 0..text.len();
-    let mut start = 0;
-    for line in text.split_inclusive('\n') {
-        let words = line.trim_start();
-        let is_head =
-            !words.is_empty() && !words.starts_with('#') && line.len() - words.len() <= width;
+/// Returns the name and the lines of each section of `scenes.toml`.
+pub fn all_scenes(text: &str) -> Vec<(String, Range<usize>)> {
+    let sections = scene_sections(text).into_iter();
+    sections
+        .map(|section| (section.name, section.range))
+        .collect()
+}
 
-        if is_head && start > at {
-            block.end = start;
-            break;
-        }
-        if is_head {
-            block.start = start;
-        }
-        start += line.len();
-    }
-    block
+/// Returns the smallest valid `slides.tsv`: one slide, with the required columns.
+fn slides_stub() -> String {
+    let header: Vec<&str> = SlideColumn::ALL
+        .iter()
+        .filter(|column| column.spec().presence == Presence::Required)
+        .map(|column| column.name())
+        .collect();
+    let row = vec!["A"; header.len()];
+    format!("{}\n{}\n", header.join("\t"), row.join("\t"))
+}
+
+/// Returns a `scenes.toml` with the same names, in which each scene is as small as possible.
+fn scene_stubs(text: &str) -> String {
+    let mut seen = BTreeSet::new();
+    let names = scene_sections(text).into_iter().map(|section| section.name);
+    names
+        .filter(|name| seen.insert(name.clone()))
+        .map(|name| format!("[scene.{}]\ncast = {{ client = 1 }}\n", quoted(&name)))
+        .collect()
 }

@@ -15,5 +15,6 @@ mod quotation;
 pub mod sheet;
 mod shown;
 pub mod strings;
+pub mod toml_syntax;
 pub mod translation;
 pub mod tsv;

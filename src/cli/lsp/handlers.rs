@@ -8,6 +8,7 @@ use crate::site::Inputs;
 use crate::workspace::ide::complete::complete;
 use crate::workspace::ide::highlight::highlight;
 use crate::workspace::ide::hover::hover;
+use crate::workspace::ide::is_protocol;
 use crate::workspace::ide::rename::{rename, rename_target};
 use crate::workspace::ide::symbols::{definitions, places};
 use crate::workspace::slice::text;
@@ -109,7 +110,7 @@ impl Snapshot {
     ) -> Option<Vec<lsp::DocumentHighlight>> {
         let Cursor { deck, file, offset } = self.load_cursor(params)?;
         // References are always in a protocol, and a highlight cannot be in another file.
-        if !file.ends_with(".protocol") {
+        if !is_protocol(&file) {
             return Some(Vec::new());
         }
 
@@ -149,7 +150,7 @@ impl Snapshot {
 
     fn semantic_tokens(&self, params: &lsp::SemanticTokensParams) -> Option<lsp::SemanticTokens> {
         let (deck, file) = self.load_deck(&params.text_document.uri)?;
-        let protocol = text(&deck, &file).filter(|_| file.ends_with(".protocol"));
+        let protocol = text(&deck, &file).filter(|_| is_protocol(&file));
         let tokens = protocol.map(|source| semantic_tokens(&source.text, &highlight(&source)));
         Some(lsp::SemanticTokens {
             result_id: None,

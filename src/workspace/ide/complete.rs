@@ -9,15 +9,18 @@ use crate::protocol;
 use crate::protocol::analysis::uses::Use;
 use crate::protocol::builtin::function_names;
 use crate::protocol::parse::lines_at_margin;
-use crate::protocol::token::{Token, tokens};
+use crate::protocol::token::Token;
 use crate::protocol::tree::STATEMENTS;
 use crate::protocol::words::{AT_MARGIN, KEYWORDS, PLAIN};
 use crate::site::{self, Inputs};
-use crate::workspace::ide::TextEdit;
-use crate::workspace::ide::position::word;
-use crate::workspace::slice::{block, near, text};
+use crate::table::toml_syntax::{WordContext, word_context};
+use crate::workspace::ide::syntax::{
+    EnclosingBlocks, is_in_comment, line_at, previous_token, protocol_word_at, word_at,
+};
+use crate::workspace::ide::{TextEdit, is_protocol};
+use crate::workspace::slice::{near, text};
 use std::collections::BTreeMap;
-use std::ops::ControlFlow;
+use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
 
 /// Something that can be written.
@@ -34,7 +37,7 @@ pub struct Completion {
 /// Everything that fits at `at`.
 pub fn complete(deck: &Inputs, file: &str, at: usize) -> Vec<Completion> {
     match text(deck, file) {
-        Some(source) if file.ends_with(".protocol") => in_protocol(&source, at),
+        Some(source) if is_protocol(file) => in_protocol(&source, at),
         Some(source) => in_table(deck, file, &source, at),
         None => Vec::new(),
     }
@@ -44,12 +47,12 @@ pub fn complete(deck: &Inputs, file: &str, at: usize) -> Vec<Completion> {
 const NONSENSE: &str = "zzzzzzzz";
 
 fn in_table(deck: &Inputs, file: &str, source: &Arc<Source>, at: usize) -> Vec<Completion> {
-    let range = word(&source.text, at, true);
+    let range = word_at(&source.text, at);
     let mut deck = near(deck, file, at);
     let whole = text(&deck, file).map_or(String::new(), |source| source.text.clone());
     let (before, after) = (&whole[..range.start], &whole[range.end..]);
 
-    for (open, close) in ways(file, before, after) {
+    for (open, close) in ways(file, &whole, &range) {
         let written = format!("{before}{open}{NONSENSE}{close}{after}");
         let files = &mut deck.content.files;
         files.insert(file.to_string(), written.into_bytes());
@@ -86,30 +89,24 @@ fn in_table(deck: &Inputs, file: &str, source: &Arc<Source>, at: usize) -> Vec<C
 
 /// What may have to stand around a word so that a table can be read: nothing for a part of a text,
 /// a value for a key, or the quotes of a text.
-fn ways(file: &str, before: &str, after: &str) -> &'static [(&'static str, &'static str)] {
-    let line = before.rsplit('\n').next().unwrap_or_default();
-    let is_text = line.matches('"').count() % 2 == 1;
-    let is_key = after.trim_start_matches(' ').starts_with('=');
-    match line.trim_end().chars().next_back() {
-        _ if is_text || is_key || !file.ends_with(".toml") => &[("", "")],
-        Some('=' | '[') => &[("\"", "\"")],
-        Some(',') => &[("", " = 0"), ("\"", "\"")],
-        _ => &[("", " = 0")],
+fn ways(file: &str, text: &str, word: &Range<usize>) -> &'static [(&'static str, &'static str)] {
+    if !file.ends_with(".toml") {
+        return &[("", "")];
+    }
+    match word_context(text, word) {
+        WordContext::InString | WordContext::Key => &[("", "")],
+        WordContext::Value => &[("\"", "\"")],
+        WordContext::AfterComma => &[("", " = 0"), ("\"", "\"")],
+        WordContext::NewKey => &[("", " = 0")],
     }
 }
 
 fn in_protocol(source: &Arc<Source>, at: usize) -> Vec<Completion> {
     let text = &source.text;
-    let range = word(text, at, text[..word(text, at, true).start].ends_with('@'));
-    let line = text[..range.start]
-        .rfind('\n')
-        .map_or(0, |newline| newline + 1);
-    if text[line..range.start].contains('#') {
+    let range = protocol_word_at(text, at);
+    if is_in_comment(source, range.start) {
         return Vec::new();
     }
-
-    let before = tokens(source, line..range.start);
-    let before = before.last().map(|lexeme| &lexeme.token);
 
     let uses = protocol::names(source);
     let names = Names {
@@ -118,8 +115,8 @@ fn in_protocol(source: &Arc<Source>, at: usize) -> Vec<Completion> {
         at: range.start,
     };
 
-    let mut all = match before {
-        None if range.start == line => words("keyword", lines_at_margin()),
+    let mut all = match previous_token(source, range.start) {
+        None if range.start == line_at(text, at).start => words("keyword", lines_at_margin()),
         None => names.beginnings(),
         _ if text[..range.start].ends_with('@') => names.of(&["label"]),
         Some(Token::Symbol(".")) => names.of(&["register", "field"]),
@@ -173,7 +170,7 @@ impl Names<'_> {
 
     /// How an indented line can begin.
     fn beginnings(&self) -> Known {
-        let role = block(&self.source.text, self.at, 0);
+        let role = EnclosingBlocks::find(self.source, self.at).item;
         let mut all =
             self.which(|one| one.kind == "register" && role.contains(&one.declared.start));
 
@@ -186,21 +183,12 @@ impl Names<'_> {
     /// What can stand in the middle of a line.
     fn values(&self) -> Known {
         let text = &self.source.text;
-        let role = block(text, self.at, 0);
-        let is_role = text[role.clone()].starts_with("role ");
-
-        // The rules of a role are indented like its first line.
-        let first = text[role.clone()].lines().nth(1).unwrap_or_default();
-        let indent = first.len() - first.trim_start().len();
-        let rule = if is_role {
-            block(text, self.at, indent)
-        } else {
-            role.clone()
-        };
+        let EnclosingBlocks { item, role, scope } = EnclosingBlocks::find(self.source, self.at);
+        let is_role = role.is_some();
 
         let mut all = self.which(|one| match one.kind {
-            "register" => is_role && role.contains(&one.declared.start),
-            "name" => rule.contains(&one.declared.start),
+            "register" => is_role && item.contains(&one.declared.start),
+            "name" => scope.contains(&one.declared.start),
             "role" | "limit" | "word" | "record" => true,
             "message" => !is_role,
             _ => false,
@@ -209,8 +197,7 @@ impl Names<'_> {
         all.extend(words("function", function_names()));
         all.extend(words("keyword", KEYWORDS.into_iter().chain(PLAIN)));
 
-        let line = text[..self.at].rfind('\n').map_or(0, |newline| newline + 1);
-        if !text[line..].starts_with(' ') {
+        if !text[line_at(text, self.at)].starts_with(' ') {
             all.extend(words("keyword", AT_MARGIN));
         }
         all

@@ -2,10 +2,12 @@
 
 use crate::diagnostic::Place;
 use crate::site::Inputs;
-use crate::workspace::ide::hover_docs;
-use crate::workspace::ide::position::word;
+use crate::table::toml_syntax::{WordContext, word_context};
+use crate::workspace::ide::hover_docs::lookup_docs;
+use crate::workspace::ide::is_protocol;
 use crate::workspace::ide::symbols::{Thing, things};
-use crate::workspace::slice::{block, text};
+use crate::workspace::ide::syntax::{EnclosingBlocks, is_in_comment, line_at, word_at};
+use crate::workspace::slice::text;
 
 /// The description of a word.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,25 +21,18 @@ pub struct Hover {
 /// Describes the symbol at an offset, or else quotes the manual about the word there.
 pub fn hover(deck: &Inputs, file: &str, at: usize) -> Option<Hover> {
     let source = text(deck, file)?;
-    let range = word(&source.text, at, true);
-    let line = source.text[..at]
-        .rfind('\n')
-        .map_or(0, |newline| newline + 1);
-    let is_in_protocol = file.ends_with(".protocol");
-    if is_in_protocol && source.text[line..at].contains('#') {
+    let range = word_at(&source.text, at);
+    if is_protocol(file) && is_in_comment(&source, at) {
         return None;
     }
 
-    let is_key = source.text[range.end..]
-        .trim_start_matches(' ')
-        .starts_with('=');
-
-    let manual = hover_docs::meaning(file, &source.text[range.clone()]);
+    let is_key = file.ends_with(".toml") && word_context(&source.text, &range) == WordContext::Key;
+    let manual = lookup_docs(file, &source.text[range.clone()]);
     let thing = things(deck, file, at).into_iter().next();
 
     // Keys of tables are described in the manual, even if something has the same name.
     let markdown = match (thing, manual) {
-        (_, Some(manual)) if is_key && !is_in_protocol => manual,
+        (_, Some(manual)) if is_key => manual,
         (Some(thing), _) => explained(&thing),
         (None, manual) => manual?,
     };
@@ -50,17 +45,8 @@ pub fn hover(deck: &Inputs, file: &str, at: usize) -> Option<Hover> {
 
 /// What something is, with the line that declares it.
 fn explained(Thing { source, asked, .. }: &Thing) -> String {
-    let text = &source.text;
-    let at = asked.declared.start;
-
-    let start = text[..at].rfind('\n').map_or(0, |newline| newline + 1);
-    let line = text[start..].lines().next().unwrap_or_default().trim();
-
-    // The name belongs to a role if it stands in its block.
-    let around = &text[block(text, at, 0)];
-    let role = around
-        .strip_prefix("role ")
-        .and_then(|rest| rest.split([' ', ',', '\n']).next());
+    let line = source.text[line_at(&source.text, asked.declared.start)].trim();
+    let role = EnclosingBlocks::find(source, asked.declared.start).role;
 
     let what = match (asked.kind, role) {
         ("name", _) => "A value".to_string(),

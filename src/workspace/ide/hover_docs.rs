@@ -1,94 +1,175 @@
-//! Finds what the manual says about a word, so that editors can show it.
+//! Turns a word into the passage of the manual that explains it, so that editors can show it.
+//!
+//! The manual is the only description of keys, columns and keywords: a word gets a hover text as
+//! soon as it is documented as code.
 
 use crate::protocol;
+use crate::workspace::ide::is_protocol;
+use crate::workspace::slice::SCENES;
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
-const SCENES: &str = include_str!("../../../docs/scenes.md");
-const DECKS: &str = include_str!("../../../docs/decks.md");
+const SCENES_PAGE: &str = include_str!("../../../docs/scenes.md");
+const DECKS_PAGE: &str = include_str!("../../../docs/decks.md");
 
-/// What the manual says about a word of `file`, in Markdown.
-pub fn meaning(file: &str, word: &str) -> Option<String> {
-    let page = match file {
-        "scenes.toml" => SCENES,
-        "slides.tsv" | "slides.csv" | "deck.toml" => DECKS,
-        _ => protocol::LANGUAGE
-            .split("## Reference")
-            .nth(1)?
-            .split("### Grammar")
-            .next()?,
+/// The parts of a page that can explain a word.
+#[derive(Default)]
+struct Manual {
+    /// The cells of each row in the body of a table.
+    rows: Vec<Vec<Passage>>,
+    /// The sentences of the paragraphs outside lists.
+    sentences: Vec<Passage>,
+    /// The text of all code blocks.
+    examples: String,
+}
+
+/// A cell or a sentence.
+#[derive(Default)]
+struct Passage {
+    /// Its text without links, which would lead nowhere from an editor.
+    markdown: String,
+    /// The inline code in it.
+    code_spans: Vec<String>,
+}
+
+/// Returns what the manual says about a word in `file`, as Markdown.
+pub fn lookup_docs(file: &str, word: &str) -> Option<String> {
+    let manual = match file {
+        SCENES => Manual::parse(parse_markdown(SCENES_PAGE)),
+        "slides.tsv" | "slides.csv" | "deck.toml" => Manual::parse(parse_markdown(DECKS_PAGE)),
+        _ => Manual::parse(language_reference().into_iter()),
     };
 
-    if !file.ends_with(".protocol") {
-        // A column is written with its type: `title:string`.
-        let is_it = |code: &str| code.trim_matches('"').split(':').next() == Some(word);
-        let found = row(page, is_it).or_else(|| sentence(page, is_it));
-        return found.map(|text| without_links(&text));
+    if !is_protocol(file) {
+        // A value is written in quotes, and a column with its type: `title:string`.
+        let is_word = |code: &str| code.trim_matches('"').split(':').next() == Some(word);
+        return manual
+            .find_row(is_word)
+            .or_else(|| manual.find_sentence(is_word));
     }
 
-    let begins = |code: &str| words(code).next() == Some(word);
-    let has = |code: &str| words(code).any(|one| one == word);
-    let found = row(page, begins)
-        .or_else(|| example(page, word))
-        .or_else(|| row(page, has))
-        .or_else(|| sentence(page, begins))
-        .or_else(|| sentence(page, has));
-    found.map(|text| without_links(&text))
+    // Code that begins with the word is more likely about it than code that only contains it.
+    let begins = |code: &str| split_words(code).next() == Some(word);
+    let contains = |code: &str| split_words(code).any(|other| other == word);
+    manual
+        .find_row(begins)
+        .or_else(|| manual.find_example(word))
+        .or_else(|| manual.find_row(contains))
+        .or_else(|| manual.find_sentence(begins))
+        .or_else(|| manual.find_sentence(contains))
 }
 
-/// The words in a piece of code.
-fn words(code: &str) -> impl Iterator<Item = &str> {
+impl Manual {
+    fn parse<'a>(mut events: impl Iterator<Item = Event<'a>>) -> Manual {
+        let mut manual = Manual::default();
+        while let Some(event) = events.next() {
+            let Event::Start(tag) = event else {
+                continue;
+            };
+            let end = Event::End(tag.to_end());
+            let content = events.by_ref().take_while(|event| *event != end);
+
+            match tag {
+                Tag::TableHead | Tag::List(_) => content.for_each(drop),
+                Tag::TableRow => manual.rows.push(split_passages(content, false)),
+                Tag::Paragraph => manual.sentences.extend(split_passages(content, true)),
+                Tag::CodeBlock(_) => manual.examples.extend(content.filter_map(|event| {
+                    let Event::Text(text) = event else {
+                        return None;
+                    };
+                    Some(text.into_string())
+                })),
+                _ => {}
+            }
+        }
+        manual
+    }
+
+    /// Finds a row whose first cell lists matching code. Returns that code and the last cell.
+    fn find_row(&self, is_match: impl Fn(&str) -> bool) -> Option<String> {
+        self.rows.iter().find_map(|cells| {
+            let first = cells
+                .first()
+                .filter(|cell| cell.markdown.starts_with('`'))?;
+            let code = first.code_spans.iter().find(|code| is_match(code))?;
+            Some(format!("`{code}`: {}", cells.last()?.markdown))
+        })
+    }
+
+    /// Finds the first sentence with matching code.
+    fn find_sentence(&self, is_match: impl Fn(&str) -> bool) -> Option<String> {
+        let mut sentences = self.sentences.iter();
+        let found = sentences.find(|text| text.code_spans.iter().any(|code| is_match(code)))?;
+        Some(found.markdown.trim().to_string())
+    }
+
+    /// Finds a commented line of an example that begins with the word.
+    fn find_example(&self, word: &str) -> Option<String> {
+        let mut lines = self.examples.lines().skip_while(|line| {
+            let rest = line.strip_prefix(word);
+            !rest.is_some_and(|rest| rest.starts_with(' ') && rest.contains("  # "))
+        });
+        let (code, comment) = lines.next()?.split_once("  # ")?;
+
+        // A long comment continues on the next lines, indented after its `#`.
+        let more = lines.map_while(|line| line.split_once(" #   ").map(|(_, more)| more));
+        let comment: Vec<&str> = [comment].into_iter().chain(more).collect();
+
+        Some(format!("`{}`: {}", code.trim(), comment.join(" ")))
+    }
+}
+
+fn parse_markdown(page: &str) -> Parser<'_> {
+    Parser::new_ext(page, Options::ENABLE_TABLES)
+}
+
+/// Returns the reference of the protocol language, without the tutorial before it and the grammar.
+fn language_reference() -> Vec<Event<'static>> {
+    let events: Vec<Event<'static>> = parse_markdown(protocol::LANGUAGE).collect();
+    let find_heading = |title: &str| {
+        events.windows(2).position(|pair| match pair {
+            [Event::Start(Tag::Heading { .. }), Event::Text(text)] => &**text == title,
+            _ => false,
+        })
+    };
+    let start = find_heading("Reference").unwrap_or(0);
+    events[start..find_heading("Grammar").unwrap_or(events.len())].to_vec()
+}
+
+/// Splits inline content into table cells, and also into sentences if `by_sentence` is set.
+fn split_passages<'a>(events: impl Iterator<Item = Event<'a>>, by_sentence: bool) -> Vec<Passage> {
+    let mut passages = Vec::new();
+    let mut passage = Passage::default();
+    for event in events {
+        let text = match &event {
+            Event::Text(text) | Event::InlineHtml(text) => text,
+            Event::SoftBreak => " ",
+            Event::Start(Tag::Emphasis) | Event::End(TagEnd::Emphasis) => "*",
+            Event::Start(Tag::Strong) | Event::End(TagEnd::Strong) => "**",
+            Event::Code(code) => {
+                passage.markdown.push_str(&format!("`{code}`"));
+                passage.code_spans.push(code.to_string());
+                continue;
+            }
+            Event::End(TagEnd::TableCell) => {
+                passages.push(std::mem::take(&mut passage));
+                continue;
+            }
+            _ => continue,
+        };
+
+        for word in text.split_inclusive(' ') {
+            passage.markdown.push_str(word);
+            if by_sentence && passage.markdown.ends_with(". ") {
+                passages.push(std::mem::take(&mut passage));
+            }
+        }
+    }
+
+    passages.extend(Some(passage).filter(|last| !last.markdown.is_empty()));
+    passages
+}
+
+fn split_words(code: &str) -> impl Iterator<Item = &str> {
     let words = code.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
     words.filter(|word| !word.is_empty())
-}
-
-/// The row of a table whose first cell lists code, some of it about the word: that code, and the
-/// last cell.
-fn row(page: &str, is_about: impl Fn(&str) -> bool) -> Option<String> {
-    let mut rows = page
-        .lines()
-        .filter_map(|line| line.strip_prefix("| ")?.strip_suffix(" |"))
-        .filter(|row| row.starts_with('`'));
-
-    rows.find_map(|row| {
-        let mut cells = row.split(" | ");
-        let mut codes = cells.next()?.split('`').skip(1).step_by(2);
-        let code = codes.find(|code| is_about(code))?;
-        Some(format!("`{code}`: {}", cells.last()?))
-    })
-}
-
-/// The comment behind an example that begins with the word.
-fn example(page: &str, word: &str) -> Option<String> {
-    let mut lines = page.lines().skip_while(|line| {
-        let rest = line.strip_prefix(word);
-        !rest.is_some_and(|rest| rest.starts_with(' ') && rest.contains("  # "))
-    });
-    let (code, comment) = lines.next()?.split_once("  # ")?;
-
-    // A long comment goes on behind the next lines.
-    let more = lines.map_while(|line| line.split_once(" #   ").map(|(_, more)| more));
-    let comment: Vec<&str> = [comment].into_iter().chain(more).collect();
-
-    Some(format!("`{}`: {}", code.trim(), comment.join(" ")))
-}
-
-/// The first sentence that has code about the word.
-fn sentence(page: &str, is_about: impl Fn(&str) -> bool) -> Option<String> {
-    let paragraphs = page
-        .split("\n\n")
-        .filter(|text| !text.starts_with(['|', '#', '-']) && !text.starts_with("```"));
-    let texts: Vec<String> = paragraphs.map(|text| text.replace('\n', " ")).collect();
-
-    let mut sentences = texts.iter().flat_map(|text| text.split_inclusive(". "));
-    let found = sentences.find(|text| text.split('`').skip(1).step_by(2).any(&is_about))?;
-    Some(found.trim().to_string())
-}
-
-/// Links of the manual lead nowhere from an editor.
-fn without_links(text: &str) -> String {
-    let mut parts = text.split("](");
-    let first = parts.next().unwrap_or_default().to_string();
-    parts.fold(first, |text, part| {
-        let rest = part.split_once(')').map_or("", |(_, rest)| rest);
-        format!("{}{rest}", text.replace('[', ""))
-    })
 }

@@ -15,11 +15,16 @@ pub mod diagnostics;
 pub mod highlight;
 pub mod hover;
 mod hover_docs;
-mod position;
 pub mod rename;
 pub mod symbols;
+mod syntax;
 
 use crate::diagnostic::Place;
 
 /// A span, and the text that replaces it.
 pub type TextEdit = (Place, String);
+
+/// Returns whether the file with this name is a protocol.
+pub fn is_protocol(file: &str) -> bool {
+    file.ends_with(".protocol")
+}

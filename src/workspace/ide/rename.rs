@@ -9,17 +9,17 @@ use crate::protocol;
 use crate::protocol::analysis::names::{former_plural, plural};
 use crate::site::{self, Inputs};
 use crate::verify::Searches;
-use crate::workspace::ide::TextEdit;
-use crate::workspace::ide::position::word;
 use crate::workspace::ide::symbols::{Thing, things};
-use crate::workspace::slice::{only, text};
+use crate::workspace::ide::syntax::word_at;
+use crate::workspace::ide::{TextEdit, is_protocol};
+use crate::workspace::slice::{SCENES, keep_scenes, text};
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
 
 /// How often a deck is read again. After each mistake that is corrected, a build may see others.
 const ROUNDS_MAX: usize = 12;
 /// The files besides protocols that may contain names.
-const FILES: [&str; 4] = ["scenes.toml", "slides.tsv", "slides.csv", "deck.toml"];
+const FILES: [&str; 4] = [SCENES, "slides.tsv", "slides.csv", "deck.toml"];
 
 /// An old name and the new one.
 type Pair = (String, String);
@@ -39,10 +39,10 @@ pub fn rename_target(deck: &Inputs, file: &str, offset: usize) -> Option<RenameT
     let symbol = things(deck, file, offset).into_iter().next()?;
 
     // Outside a protocol, the symbol's own range is in another file.
-    let range = if file.ends_with(".protocol") {
+    let range = if is_protocol(file) {
         symbol.asked.range.clone()
     } else {
-        word(&source.text, offset, true)
+        word_at(&source.text, offset)
     };
     Some(RenameTarget {
         span: source.place(range),
@@ -135,7 +135,7 @@ impl Draft {
                 .text
                 .match_indices(old.as_str())
                 .map(|(at, _)| at..at + old.len());
-            let whole = all.filter(|range| word(&source.text, range.start, true) == *range);
+            let whole = all.filter(|range| word_at(&source.text, range.start) == *range);
             names.extend(whole.map(|range| (range, new.clone(), false)));
         }
 
@@ -161,10 +161,10 @@ impl Draft {
         self.read = self.now();
 
         let text = replaced(&self.source, &self.edits()).text.clone();
-        if self.file != "scenes.toml" {
+        if self.file != SCENES {
             return text;
         }
-        only(&text, |scene| {
+        keep_scenes(&text, |scene| {
             self.read.iter().any(|name| scene.contains(&name.start))
         })
     }

@@ -3,9 +3,12 @@
 use crate::diagnostic::{Place, Source};
 use crate::protocol;
 use crate::protocol::analysis::uses::Use;
+use crate::protocol::token::Token;
 use crate::site::Inputs;
-use crate::workspace::ide::position::word;
-use crate::workspace::slice::{all_scenes, text};
+use crate::table::toml_syntax::string_contents;
+use crate::workspace::ide::is_protocol;
+use crate::workspace::ide::syntax::{previous_token, word_at};
+use crate::workspace::slice::{SCENES, scene_sections, text};
 use std::sync::Arc;
 
 /// Something with a name in a protocol.
@@ -38,8 +41,9 @@ impl Thing {
     fn definitions(&self) -> Vec<Place> {
         let mut handled = self.places();
         handled.retain(|place| {
-            let before = place.source.text[..place.range.start].trim_end_matches(' ');
-            before.ends_with("on") && self.asked.kind == "message"
+            let before = previous_token(&place.source, place.range.start);
+            self.asked.kind == "message"
+                && matches!(before, Some(Token::Name(word)) if word == "on")
         });
 
         if handled.is_empty() {
@@ -54,7 +58,7 @@ pub fn things(deck: &Inputs, file: &str, at: usize) -> Vec<Thing> {
     let Some(source) = text(deck, file) else {
         return Vec::new();
     };
-    if file.ends_with(".protocol") {
+    if is_protocol(file) {
         let uses = protocol::names(&source);
         let asked = uses
             .iter()
@@ -63,21 +67,20 @@ pub fn things(deck: &Inputs, file: &str, at: usize) -> Vec<Thing> {
         return thing.into_iter().collect();
     }
 
-    let name = &source.text[word(&source.text, at, true)];
-    let scenes = all_scenes(&source.text);
-    let scene = scenes.into_iter().find(|(_, range)| range.contains(&at));
-
-    // A scene is about the protocol that it names.
-    let around = scene
-        .filter(|_| file == "scenes.toml")
-        .map(|(_, range)| &source.text[range]);
+    let name = &source.text[word_at(&source.text, at)];
+    // In a scene, only the protocols that it names count.
+    let named = (file == SCENES).then(|| strings_of_scene_at(&source.text, at));
+    let named = named.flatten();
 
     let mut things = Vec::new();
     for path in deck.content.files.keys() {
         let Some(protocol) = protocol_in(path) else {
             continue;
         };
-        if around.is_some_and(|scene| !scene.contains(&format!("\"{protocol}\""))) {
+        if named
+            .as_ref()
+            .is_some_and(|named| !named.iter().any(|name| name == protocol))
+        {
             continue;
         }
         let Some(source) = text(deck, path) else {
@@ -93,6 +96,17 @@ pub fn things(deck: &Inputs, file: &str, at: usize) -> Vec<Thing> {
         things.extend(found.into_iter().map(|asked| thing(&source, &uses, asked)));
     }
     things
+}
+
+/// Returns the strings in the scene around an offset, or `None` outside all scenes.
+fn strings_of_scene_at(text: &str, offset: usize) -> Option<Vec<String>> {
+    let sections = scene_sections(text);
+    let scene = sections
+        .iter()
+        .find(|section| section.range.contains(&offset))?;
+    let parts = sections.iter().filter(|section| section.name == scene.name);
+    let strings = parts.flat_map(|section| string_contents(&text[section.range.clone()]));
+    Some(strings.collect())
 }
 
 fn thing(source: &Arc<Source>, uses: &[Use], asked: Use) -> Thing {
@@ -118,20 +132,18 @@ pub fn places(deck: &Inputs, file: &str, at: usize) -> Vec<Place> {
 pub fn definitions(deck: &Inputs, file: &str, at: usize) -> Vec<Place> {
     let things = things(deck, file, at);
     let mut all: Vec<Place> = things.iter().flat_map(Thing::definitions).collect();
-    let Some(source) = text(deck, file).filter(|_| !file.ends_with(".protocol")) else {
+    let Some(source) = text(deck, file).filter(|_| !is_protocol(file)) else {
         return all;
     };
 
-    let name = &source.text[word(&source.text, at, true)];
+    let name = &source.text[word_at(&source.text, at)];
     let protocol = text(deck, &format!("protocols/{name}.protocol"));
     all.extend(protocol.map(|protocol| protocol.place(0..0)));
 
-    if let Some(scenes) = text(deck, "scenes.toml").filter(|_| file != "scenes.toml") {
-        let mut known = all_scenes(&scenes.text).into_iter();
-        if let Some((_, range)) = known.find(|(scene, _)| *scene == name) {
-            let start = range.start + "[scene.".len();
-            all.push(scenes.place(start..start + name.len()));
-        }
+    if let Some(scenes) = text(deck, SCENES).filter(|_| file != SCENES) {
+        let mut sections = scene_sections(&scenes.text).into_iter();
+        let scene = sections.find(|section| section.name == name);
+        all.extend(scene.map(|section| scenes.place(section.name_range)));
     }
     all
 }
