@@ -1,5 +1,5 @@
-//! Cuts a deck down to what matters at an offset in one of its files, so that it can be parsed again
-//! while somebody types.
+//! Cuts a deck down to what matters at an offset in one of its files, so that it can be parsed
+//! again while somebody types.
 
 use crate::deck::columns::{Presence, SlideColumn};
 use crate::diagnostic::Source;

@@ -1,15 +1,16 @@
 //! Turns TOML text into its sections, its strings, and the syntax around a word, for editors.
 //!
 //! The text is often invalid while somebody types, so nothing here fails or reports errors. It uses
-//! the lexer and the parser beneath the `toml` crate, because a parsed document no longer says where
-//! a table ends.
+//! the lexer and the parser beneath the `toml` crate, because a parsed document no longer says
+//! where a table ends.
 
 use std::ops::Range;
 use toml_parser::lexer::{Token, TokenKind};
 use toml_parser::parser::{Event, EventKind, RecursionGuard, parse_document};
 use toml_parser::{Raw, Source};
 
-/// The maximum nesting of arrays and inline tables, as in the `toml` crate. The parser is recursive.
+/// The maximum nesting of arrays and inline tables, as in the `toml` crate. The parser is
+/// recursive.
 const DEPTH_MAX: u32 = 80;
 
 /// Consecutive lines that define one subtable, such as `[scene.intro]` and `[[scene.intro.story]]`.
@@ -96,8 +97,8 @@ pub fn string_contents(text: &str) -> Vec<String> {
 
 /// Returns the role of the word at this range, which may be empty.
 pub fn word_context(text: &str, word: &Range<usize>) -> WordContext {
-    // With a placeholder for the word, exactly one token covers it, even if it is empty or at the end
-    // of a string without a closing quote.
+    // With a placeholder for the word, exactly one token covers it, even if it is empty or at the
+    // end of a string without a closing quote.
     let text = format!("{}x{}", &text[..word.start], &text[word.end..]);
     let tokens = Source::new(&text).lex();
     let mut tokens = tokens.filter(|token| token.kind() != TokenKind::Whitespace);

@@ -5,12 +5,12 @@ use crate::cli::lsp::lines::byte_offset;
 use crate::cli::lsp::open::{DeckFile, OpenFiles};
 use crate::cli::lsp::to_lsp::{Converter, code_actions, semantic_tokens};
 use crate::site::Inputs;
-use crate::workspace::ide::complete::complete;
+use crate::workspace::ide::complete::completions_at;
 use crate::workspace::ide::highlight::highlight;
-use crate::workspace::ide::hover::hover;
+use crate::workspace::ide::hover::hover_at;
 use crate::workspace::ide::is_protocol;
 use crate::workspace::ide::rename::{rename, rename_target};
-use crate::workspace::ide::symbols::{definitions, places};
+use crate::workspace::ide::symbols::{find_definitions, find_references};
 use crate::workspace::slice::text;
 use gen_lsp_types::{self as lsp, LspRequestMethod as Method};
 use line_index::LineIndex;
@@ -84,24 +84,24 @@ impl Snapshot {
     ) -> Option<Vec<lsp::CompletionItem>> {
         let Cursor { deck, file, offset } = self.load_cursor(params)?;
         let mut converter = Converter::new(&self.files);
-        let completions = complete(&deck, &file, offset).into_iter();
+        let completions = completions_at(&deck, &file, offset).into_iter();
         let items = completions.map(|completion| converter.completion_item(completion));
         Some(items.collect())
     }
 
     fn hover(&self, params: &lsp::TextDocumentPositionParams) -> Option<lsp::Hover> {
         let Cursor { deck, file, offset } = self.load_cursor(params)?;
-        Some(Converter::new(&self.files).hover(hover(&deck, &file, offset)?))
+        Some(Converter::new(&self.files).hover(hover_at(&deck, &file, offset)?))
     }
 
     fn definitions(&self, params: &lsp::TextDocumentPositionParams) -> Option<Vec<lsp::Location>> {
         let Cursor { deck, file, offset } = self.load_cursor(params)?;
-        Some(Converter::new(&self.files).locations(&definitions(&deck, &file, offset)))
+        Some(Converter::new(&self.files).locations(&find_definitions(&deck, &file, offset)))
     }
 
     fn references(&self, params: &lsp::TextDocumentPositionParams) -> Option<Vec<lsp::Location>> {
         let Cursor { deck, file, offset } = self.load_cursor(params)?;
-        Some(Converter::new(&self.files).locations(&places(&deck, &file, offset)))
+        Some(Converter::new(&self.files).locations(&find_references(&deck, &file, offset)))
     }
 
     fn occurrences(
@@ -115,7 +115,7 @@ impl Snapshot {
         }
 
         let mut converter = Converter::new(&self.files);
-        let spans = places(&deck, &file, offset);
+        let spans = find_references(&deck, &file, offset);
         let highlights = spans.iter().map(|span| lsp::DocumentHighlight {
             range: converter.range(span),
             kind: None,

@@ -1,11 +1,12 @@
-//! Turns byte offsets into positions of the Language Server Protocol, and back: a line and a column,
-//! both counted from 0, and columns in UTF-16 units.
+//! Turns byte offsets into positions of the Language Server Protocol, and back: a line and a
+//! column, both counted from 0, and columns in UTF-16 units.
 
 use gen_lsp_types as lsp;
 use line_index::{LineIndex, TextSize, WideEncoding, WideLineCol};
 use std::ops::Range;
 
-/// Returns the byte offset of a position. Beyond the end of its line or of the text, it is that end.
+/// Returns the byte offset of a position. Beyond the end of its line or of the text, it is that
+/// end.
 ///
 /// Only line feeds end lines here, so other line ends must have been replaced.
 pub fn byte_offset(text: &str, index: &LineIndex, position: lsp::Position) -> usize {

@@ -23,7 +23,7 @@ pub struct DeckFile {
 }
 
 impl DeckFile {
-    /// The file at this address, if decks have such files. A protocol that is not in a folder
+    /// Returns the file at a URI, if decks have such files. A protocol that is not in a folder
     /// `protocols` stands on its own.
     pub fn at(uri: &str) -> Option<DeckFile> {
         let path = Url::parse(uri).ok()?.to_file_path().ok()?;
@@ -31,6 +31,7 @@ impl DeckFile {
 
         let (deck, name) = match name {
             "deck.toml" | "scenes.toml" | "slides.tsv" | "slides.csv" => (folder, name.to_string()),
+            // `.tsv` or `.csv`
             _ if folder.ends_with("translations") && name.ends_with("sv") => {
                 (folder.parent()?, format!("translations/{name}"))
             }
@@ -73,12 +74,13 @@ impl OpenFile {
     }
 }
 
-/// All files that are open.
+/// All open files, by path. Clones share them until one changes, so other threads get snapshots.
 #[derive(Clone, Debug, Default)]
 pub struct OpenFiles(Arc<BTreeMap<PathBuf, OpenFile>>);
 
 impl OpenFiles {
-    /// Applies a notification from the editor. Returns the folders of the decks that may have changed.
+    /// Applies a notification from the editor. Returns the folders of the decks that may have
+    /// changed.
     pub fn apply_notification(&mut self, notification: Notification) -> BTreeSet<PathBuf> {
         let method = Method::from(notification.method.as_str());
         if method == Method::WorkspaceDidChangeWatchedFiles {
@@ -126,17 +128,17 @@ impl OpenFiles {
         }
     }
 
-    /// The texts of a deck: those in the editor, and those on the disk.
+    /// Reads the texts of a deck from the disk, and replaces those that are open.
     pub fn deck(&self, options: &Options, folder: &Path) -> Result<Inputs, Failure> {
-        Ok(self.put_into(files::texts(&options_of(options, folder))?, folder))
+        Ok(self.overlay_open_files(files::texts(&deck_options(options, folder))?, folder))
     }
 
-    /// The same with its images.
+    /// Does the same, and also reads the images.
     pub fn whole_deck(&self, options: &Options, folder: &Path) -> Result<Inputs, Failure> {
-        Ok(self.put_into(files::read(&options_of(options, folder))?, folder))
+        Ok(self.overlay_open_files(files::read(&deck_options(options, folder))?, folder))
     }
 
-    fn put_into(&self, mut deck: Inputs, folder: &Path) -> Inputs {
+    fn overlay_open_files(&self, mut deck: Inputs, folder: &Path) -> Inputs {
         for (path, file) in &*self.0 {
             let name = path.strip_prefix(folder).ok().and_then(Path::to_str);
             if let Some(name) = name {
@@ -148,13 +150,14 @@ impl OpenFiles {
         deck
     }
 
-    /// The addresses of the open files of a deck.
+    /// Returns the URIs of the open files of a deck.
     pub fn uris(&self, folder: &Path) -> Vec<String> {
         let files = self.0.iter().filter(|(path, _)| path.starts_with(folder));
         files.map(|(_, file)| file.uri.clone()).collect()
     }
 
-    /// The address of a file, as the editor writes it.
+    /// Returns the URI of a file. An open one keeps the spelling of the editor, because the same
+    /// path can be escaped in several ways.
     pub fn uri(&self, path: &str) -> String {
         let path = std::path::absolute(path).unwrap_or_else(|_| PathBuf::from(path));
         let address = || Url::from_file_path(&path).map_or(String::new(), |url| url.to_string());
@@ -165,13 +168,13 @@ impl OpenFiles {
     }
 }
 
-/// A text in which every line ends with a line feed, as in [`crate::diagnostic::Source`].
+/// Normalizes line ends to line feeds, as [`crate::diagnostic::Source`] does.
 fn with_line_feeds(text: &str) -> String {
     text.replace("\r\n", "\n").replace('\r', "\n")
 }
 
-/// The options for a deck. Its templates lie beside it, as if `synod` ran there.
-fn options_of(options: &Options, folder: &Path) -> Options {
+/// Returns the options for a deck. Its templates lie beside it, as if `synod` ran there.
+fn deck_options(options: &Options, folder: &Path) -> Options {
     let beside = folder.with_file_name("templates");
     let templates = options
         .templates

@@ -1,4 +1,5 @@
-//! Turns the requests of the code editor in a page into responses, for a text that is not saved yet.
+//! Turns the requests of the code editor in a page into responses, for a text that is not saved
+//! yet.
 //!
 //! The editor is `web/edit/code.js`. Offsets on the wire count UTF-16 units from the start of the
 //! text, as JavaScript does.
@@ -8,7 +9,7 @@ use crate::protocol::words::Colour;
 use crate::site::{self, Inputs};
 use crate::verify::Searches;
 use crate::workspace::ide::TextEdit;
-use crate::workspace::ide::complete::{Completion, complete};
+use crate::workspace::ide::complete::{Completion, completions_at};
 use crate::workspace::ide::diagnostics::{EditorDiagnostic, group_by_file};
 use crate::workspace::ide::highlight::highlight;
 use crate::workspace::slice::text;
@@ -132,7 +133,7 @@ pub fn respond(deck: &Inputs, request: &CodeRequest) -> CodeResponse {
     match *query {
         CodeQuery::Highlights => CodeResponse::Highlights(code_highlights(&source, &offsets)),
         CodeQuery::Completions(offset) => {
-            let completions = complete(&deck, file, offsets.to_bytes(offset)).into_iter();
+            let completions = completions_at(&deck, file, offsets.to_bytes(offset)).into_iter();
             let completions = completions.map(|completion| code_completion(completion, &offsets));
             CodeResponse::Completions(completions.collect())
         }
@@ -211,7 +212,8 @@ impl Utf16Offsets {
         (convert(bytes.start), convert(bytes.end))
     }
 
-    /// Converts an offset to the first character boundary at or after it, or to the end of the text.
+    /// Converts an offset to the first character boundary at or after it, or to the end of the
+    /// text.
     fn to_bytes(&self, utf16_offset: usize) -> usize {
         let byte = self.0.partition_point(|units| *units < utf16_offset);
         byte.min(self.0.len() - 1)

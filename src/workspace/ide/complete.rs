@@ -1,8 +1,9 @@
-//! Finds what can be written at a place.
+//! Turns an offset in a file into everything that can be written there.
 //!
-//! In the tables of a deck, we write a word there that nobody knows, and read the deck again: the
-//! mistake lists everything that would be right. A line of a protocol can rarely be read before it
-//! is complete, so there we offer the names that its place can see.
+//! In the tables of a deck, we write a placeholder there and parse the deck again: the error lists
+//! every name that would be valid, so a new key or column needs no change here. A line of a
+//! protocol can rarely be parsed before it is complete, so there we offer the names that are in
+//! scope.
 
 use crate::diagnostic::{Diagnostics, Source};
 use crate::protocol;
@@ -26,70 +27,79 @@ use std::sync::Arc;
 /// Something that can be written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Completion {
-    /// What it is called.
+    /// Its entry in the list.
     pub label: String,
-    /// What it is, such as `register`; may be empty.
+    /// Its kind, such as `register`; may be empty.
     pub kind: &'static str,
     /// The edit that writes it.
     pub edit: TextEdit,
 }
 
-/// Everything that fits at `at`.
-pub fn complete(deck: &Inputs, file: &str, at: usize) -> Vec<Completion> {
+/// Returns everything that fits at an offset.
+pub fn completions_at(deck: &Inputs, file: &str, offset: usize) -> Vec<Completion> {
     match text(deck, file) {
-        Some(source) if is_protocol(file) => in_protocol(&source, at),
-        Some(source) => in_table(deck, file, &source, at),
+        Some(source) if is_protocol(file) => complete_in_protocol(&source, offset),
+        Some(source) => complete_in_table(deck, file, &source, offset),
         None => Vec::new(),
     }
 }
 
-/// A name that nobody chooses, and that is not similar to any other.
-const NONSENSE: &str = "zzzzzzzz";
+/// A name that nobody chooses, and that is not similar to any other, so it is always an error.
+const PLACEHOLDER: &str = "zzzzzzzz";
 
-fn in_table(deck: &Inputs, file: &str, source: &Arc<Source>, at: usize) -> Vec<Completion> {
-    let range = word_at(&source.text, at);
-    let mut deck = near(deck, file, at);
+fn complete_in_table(
+    deck: &Inputs,
+    file: &str,
+    source: &Arc<Source>,
+    offset: usize,
+) -> Vec<Completion> {
+    let range = word_at(&source.text, offset);
+    let mut deck = near(deck, file, offset);
     let whole = text(&deck, file).map_or(String::new(), |source| source.text.clone());
     let (before, after) = (&whole[..range.start], &whole[range.end..]);
 
-    for (open, close) in ways(file, &whole, &range) {
-        let written = format!("{before}{open}{NONSENSE}{close}{after}");
+    for (prefix, suffix) in placeholder_affixes(file, &whole, &range) {
+        let probe = format!("{before}{prefix}{PLACEHOLDER}{suffix}{after}");
         let files = &mut deck.content.files;
-        files.insert(file.to_string(), written.into_bytes());
-        let mut mistakes = Diagnostics::new();
-        site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut mistakes);
+        files.insert(file.to_string(), probe.into_bytes());
+        let mut diagnostics = Diagnostics::new();
+        site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
 
-        let advice = mistakes
+        let suggestions = diagnostics
             .iter()
-            .filter_map(|mistake| mistake.help.as_ref()?.instead.as_ref());
-        let mut all = Vec::new();
-        for instead in advice {
-            // Some names have several words: `client 1`.
-            let Some((first, last)) = instead.of.split_once(NONSENSE) else {
+            .filter_map(|diagnostic| diagnostic.help.as_ref()?.instead.as_ref());
+        let mut found = Vec::new();
+        for suggestion in suggestions {
+            // Some names have several words, like `client 1`. The completion replaces them all.
+            let Some((first, last)) = suggestion.of.split_once(PLACEHOLDER) else {
                 continue;
             };
             let start = range.start - first.len().min(range.start);
-            let place = source.place(start..(range.end + last.len()).min(whole.len()));
+            let span = source.place(start..(range.end + last.len()).min(whole.len()));
 
-            // A key goes on with its value.
-            let end = if close.ends_with('0') { " = " } else { close };
-            all.extend(instead.known.iter().map(|name| Completion {
+            // The `0` only served the parser: the author writes the value.
+            let end = if suffix.ends_with('0') { " = " } else { suffix };
+            found.extend(suggestion.known.iter().map(|name| Completion {
                 label: name.clone(),
                 kind: "",
-                edit: (place.clone(), format!("{open}{name}{end}")),
+                edit: (span.clone(), format!("{prefix}{name}{end}")),
             }));
         }
 
-        if !all.is_empty() {
-            return all;
+        if !found.is_empty() {
+            return found;
         }
     }
     Vec::new()
 }
 
-/// What may have to stand around a word so that a table can be read: nothing for a part of a text,
-/// a value for a key, or the quotes of a text.
-fn ways(file: &str, text: &str, word: &Range<usize>) -> &'static [(&'static str, &'static str)] {
+/// Returns the texts to try before and after the placeholder so that the file parses: nothing
+/// inside a string, a value after a key, or quotes around a value.
+fn placeholder_affixes(
+    file: &str,
+    text: &str,
+    word: &Range<usize>,
+) -> &'static [(&'static str, &'static str)] {
     if !file.ends_with(".toml") {
         return &[("", "")];
     }
@@ -101,105 +111,124 @@ fn ways(file: &str, text: &str, word: &Range<usize>) -> &'static [(&'static str,
     }
 }
 
-fn in_protocol(source: &Arc<Source>, at: usize) -> Vec<Completion> {
+fn complete_in_protocol(source: &Arc<Source>, offset: usize) -> Vec<Completion> {
     let text = &source.text;
-    let range = protocol_word_at(text, at);
+    let range = protocol_word_at(text, offset);
     if is_in_comment(source, range.start) {
         return Vec::new();
     }
 
     let uses = protocol::names(source);
-    let names = Names {
+    let cursor = NameLookup {
         source,
         uses: &uses,
-        at: range.start,
+        offset: range.start,
     };
 
-    let mut all = match previous_token(source, range.start) {
-        None if range.start == line_at(text, at).start => words("keyword", lines_at_margin()),
-        None => names.beginnings(),
-        _ if text[..range.start].ends_with('@') => names.of(&["label"]),
-        Some(Token::Symbol(".")) => names.of(&["register", "field"]),
-        Some(Token::Name(word)) if word == "on" || word == "send" => names.of(&["message"]),
-        Some(Token::Name(word)) if word == "reset" => names.of(&["action"]),
-        _ => names.values(),
+    let mut found = match previous_token(source, range.start) {
+        None if range.start == line_at(text, offset).start => {
+            candidates_of_kind("keyword", lines_at_margin())
+        }
+        None => cursor.statement_candidates(),
+        _ if text[..range.start].ends_with('@') => cursor.names_of_kinds(&["label"]),
+        Some(Token::Symbol(".")) => cursor.names_of_kinds(&["register", "field"]),
+        Some(Token::Name(word)) if word == "on" || word == "send" => {
+            cursor.names_of_kinds(&["message"])
+        }
+        Some(Token::Name(word)) if word == "reset" => cursor.names_of_kinds(&["action"]),
+        _ => cursor.expression_candidates(),
     };
 
-    // What is written already is no help.
-    all.remove(&text[range.clone()]);
-    let place = source.place(range);
-    all.into_iter()
+    // The word that is already there is no completion.
+    found.remove(&text[range.clone()]);
+    let span = source.place(range);
+    found
+        .into_iter()
         .map(|(label, kind)| Completion {
-            edit: (place.clone(), label.clone()),
+            edit: (span.clone(), label.clone()),
             label,
             kind,
         })
         .collect()
 }
 
-/// Names, and what they stand for.
-type Known = BTreeMap<String, &'static str>;
+/// Names, each with its kind.
+type Candidates = BTreeMap<String, &'static str>;
 
-fn words<'a>(kind: &'static str, all: impl IntoIterator<Item = &'a str>) -> Known {
-    all.into_iter()
+fn candidates_of_kind<'a>(
+    kind: &'static str,
+    found: impl IntoIterator<Item = &'a str>,
+) -> Candidates {
+    found
+        .into_iter()
         .map(|word| (word.to_string(), kind))
         .collect()
 }
 
-/// The names of a protocol, as seen from a place.
-struct Names<'a> {
+/// The names of a protocol, as seen from an offset.
+struct NameLookup<'a> {
     source: &'a Arc<Source>,
     uses: &'a [Use],
-    at: usize,
+    offset: usize,
 }
 
-impl Names<'_> {
-    /// All names of these kinds.
-    fn of(&self, kinds: &[&str]) -> Known {
-        self.which(|one| kinds.contains(&one.kind))
+impl NameLookup<'_> {
+    /// Returns all names of these kinds, in any scope.
+    fn names_of_kinds(&self, kinds: &[&str]) -> Candidates {
+        self.names_where(|usage| kinds.contains(&usage.kind))
     }
 
-    fn which(&self, is_seen: impl Fn(&Use) -> bool) -> Known {
-        let seen = self
+    fn names_where(&self, is_visible: impl Fn(&Use) -> bool) -> Candidates {
+        // The word at the cursor counts as a use of its own, however incomplete it is.
+        let visible = self
             .uses
             .iter()
-            .filter(|one| one.range.start != self.at && is_seen(one));
-        seen.map(|one| (self.source.text[one.range.clone()].to_string(), one.kind))
+            .filter(|usage| usage.range.start != self.offset && is_visible(usage));
+        visible
+            .map(|usage| {
+                (
+                    self.source.text[usage.range.clone()].to_string(),
+                    usage.kind,
+                )
+            })
             .collect()
     }
 
-    /// How an indented line can begin.
-    fn beginnings(&self) -> Known {
-        let role = EnclosingBlocks::find(self.source, self.at).item;
-        let mut all =
-            self.which(|one| one.kind == "register" && role.contains(&one.declared.start));
+    /// Returns the words that can begin an indented line.
+    fn statement_candidates(&self) -> Candidates {
+        let role = EnclosingBlocks::find(self.source, self.offset).item;
+        let mut found = self
+            .names_where(|usage| usage.kind == "register" && role.contains(&usage.declared.start));
 
         let statements = STATEMENTS.into_iter().chain(["action", "on", "when"]);
-        all.extend(words("keyword", statements));
-        all.extend(words("keyword", ["all", "some"]));
-        all
+        found.extend(candidates_of_kind("keyword", statements));
+        found.extend(candidates_of_kind("keyword", ["all", "some"]));
+        found
     }
 
-    /// What can stand in the middle of a line.
-    fn values(&self) -> Known {
+    /// Returns the words that can stand in the middle of a line.
+    fn expression_candidates(&self) -> Candidates {
         let text = &self.source.text;
-        let EnclosingBlocks { item, role, scope } = EnclosingBlocks::find(self.source, self.at);
+        let EnclosingBlocks { item, role, scope } = EnclosingBlocks::find(self.source, self.offset);
         let is_role = role.is_some();
 
-        let mut all = self.which(|one| match one.kind {
-            "register" => is_role && item.contains(&one.declared.start),
-            "name" => scope.contains(&one.declared.start),
+        let mut found = self.names_where(|usage| match usage.kind {
+            "register" => is_role && item.contains(&usage.declared.start),
+            "name" => scope.contains(&usage.declared.start),
             "role" | "limit" | "word" | "record" => true,
             "message" => !is_role,
             _ => false,
         });
 
-        all.extend(words("function", function_names()));
-        all.extend(words("keyword", KEYWORDS.into_iter().chain(PLAIN)));
+        found.extend(candidates_of_kind("function", function_names()));
+        found.extend(candidates_of_kind(
+            "keyword",
+            KEYWORDS.into_iter().chain(PLAIN),
+        ));
 
-        if !text[line_at(text, self.at)].starts_with(' ') {
-            all.extend(words("keyword", AT_MARGIN));
+        if !text[line_at(text, self.offset)].starts_with(' ') {
+            found.extend(candidates_of_kind("keyword", AT_MARGIN));
         }
-        all
+        found
     }
 }

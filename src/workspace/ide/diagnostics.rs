@@ -47,8 +47,8 @@ impl EditorDiagnostic {
 
 /// Converts diagnostics for an editor, and groups them by the path of their source.
 ///
-/// Those that look the same to the editor appear once, and a file gets at most as many as a terminal
-/// would show.
+/// Those that look the same to the editor appear once, and a file gets at most as many as a
+/// terminal would show.
 pub fn group_by_file<T: PartialEq>(
     diagnostics: &[Diagnostic],
     mut convert: impl FnMut(EditorDiagnostic) -> T,

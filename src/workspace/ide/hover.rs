@@ -5,7 +5,7 @@ use crate::site::Inputs;
 use crate::table::toml_syntax::{WordContext, word_context};
 use crate::workspace::ide::hover_docs::lookup_docs;
 use crate::workspace::ide::is_protocol;
-use crate::workspace::ide::symbols::{Thing, things};
+use crate::workspace::ide::symbols::{Symbol, symbols_at};
 use crate::workspace::ide::syntax::{EnclosingBlocks, is_in_comment, line_at, word_at};
 use crate::workspace::slice::text;
 
@@ -19,22 +19,22 @@ pub struct Hover {
 }
 
 /// Describes the symbol at an offset, or else quotes the manual about the word there.
-pub fn hover(deck: &Inputs, file: &str, at: usize) -> Option<Hover> {
+pub fn hover_at(deck: &Inputs, file: &str, offset: usize) -> Option<Hover> {
     let source = text(deck, file)?;
-    let range = word_at(&source.text, at);
-    if is_protocol(file) && is_in_comment(&source, at) {
+    let range = word_at(&source.text, offset);
+    if is_protocol(file) && is_in_comment(&source, offset) {
         return None;
     }
 
     let is_key = file.ends_with(".toml") && word_context(&source.text, &range) == WordContext::Key;
-    let manual = lookup_docs(file, &source.text[range.clone()]);
-    let thing = things(deck, file, at).into_iter().next();
+    let docs = lookup_docs(file, &source.text[range.clone()]);
+    let symbol = symbols_at(deck, file, offset).into_iter().next();
 
-    // Keys of tables are described in the manual, even if something has the same name.
-    let markdown = match (thing, manual) {
-        (_, Some(manual)) if is_key => manual,
-        (Some(thing), _) => explained(&thing),
-        (None, manual) => manual?,
+    // A key is described by the manual, even if a symbol has the same name.
+    let markdown = match (symbol, docs) {
+        (_, Some(docs)) if is_key => docs,
+        (Some(symbol), _) => describe_symbol(&symbol),
+        (None, docs) => docs?,
     };
 
     Some(Hover {
@@ -43,20 +43,26 @@ pub fn hover(deck: &Inputs, file: &str, at: usize) -> Option<Hover> {
     })
 }
 
-/// What something is, with the line that declares it.
-fn explained(Thing { source, asked, .. }: &Thing) -> String {
-    let line = source.text[line_at(&source.text, asked.declared.start)].trim();
-    let role = EnclosingBlocks::find(source, asked.declared.start).role;
+/// Returns the line that declares a symbol, and a sentence about its kind and type, as Markdown.
+fn describe_symbol(
+    Symbol {
+        source, occurrence, ..
+    }: &Symbol,
+) -> String {
+    let line = source.text[line_at(&source.text, occurrence.declared.start)].trim();
+    let role = EnclosingBlocks::find(source, occurrence.declared.start).role;
 
-    let what = match (asked.kind, role) {
+    let subject = match (occurrence.kind, role) {
         ("name", _) => "A value".to_string(),
-        ("register" | "action", Some(role)) => format!("A {} of `{role}`", asked.kind),
+        ("register" | "action", Some(role)) => format!("A {} of `{role}`", occurrence.kind),
         (kind, _) => format!("A {kind}"),
     };
 
-    let holds = asked.holds.map_or(String::new(), |holds| match asked.kind {
-        "name" => format!(": {holds}"),
-        _ => format!(" that holds {holds}"),
-    });
-    format!("```protocol\n{line}\n```\n{what}{holds}.")
+    let holds = occurrence
+        .holds
+        .map_or(String::new(), |holds| match occurrence.kind {
+            "name" => format!(": {holds}"),
+            _ => format!(" that holds {holds}"),
+        });
+    format!("```protocol\n{line}\n```\n{subject}{holds}.")
 }

@@ -1,7 +1,8 @@
-//! Gives something another name, in all files of a deck.
+//! Turns a new name for a symbol into edits in all files of a deck.
 //!
-//! In its protocol, we know every place of the name. In the other files, we follow the mistakes of
-//! a build: wherever it misses the old name and would accept the new one, the new one belongs.
+//! In its protocol, we know every occurrence. In the other files, we follow the errors of a build:
+//! wherever it rejects the old name and would accept the new one, the new one belongs. Prose that
+//! merely contains the same word therefore stays as it is.
 
 use crate::diagnostic::help::Instead;
 use crate::diagnostic::{Diagnostic, Diagnostics, Place, Source};
@@ -9,20 +10,20 @@ use crate::protocol;
 use crate::protocol::analysis::names::{former_plural, plural};
 use crate::site::{self, Inputs};
 use crate::verify::Searches;
-use crate::workspace::ide::symbols::{Thing, things};
+use crate::workspace::ide::symbols::{Symbol, symbols_at};
 use crate::workspace::ide::syntax::word_at;
 use crate::workspace::ide::{TextEdit, is_protocol};
 use crate::workspace::slice::{SCENES, keep_scenes, text};
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
 
-/// How often a deck is read again. After each mistake that is corrected, a build may see others.
+/// How often a deck is parsed again at most. Each corrected error may uncover others.
 const ROUNDS_MAX: usize = 12;
 /// The files besides protocols that may contain names.
-const FILES: [&str; 4] = [SCENES, "slides.tsv", "slides.csv", "deck.toml"];
+const FILES_WITH_NAMES: [&str; 4] = [SCENES, "slides.tsv", "slides.csv", "deck.toml"];
 
 /// An old name and the new one.
-type Pair = (String, String);
+type NamePair = (String, String);
 
 /// A name that can be renamed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,11 +37,11 @@ pub struct RenameTarget {
 /// Returns the name at an offset, if it can be renamed.
 pub fn rename_target(deck: &Inputs, file: &str, offset: usize) -> Option<RenameTarget> {
     let source = text(deck, file)?;
-    let symbol = things(deck, file, offset).into_iter().next()?;
+    let symbol = symbols_at(deck, file, offset).into_iter().next()?;
 
     // Outside a protocol, the symbol's own range is in another file.
     let range = if is_protocol(file) {
-        symbol.asked.range.clone()
+        symbol.occurrence.range.clone()
     } else {
         word_at(&source.text, offset)
     };
@@ -50,157 +51,170 @@ pub fn rename_target(deck: &Inputs, file: &str, offset: usize) -> Option<RenameT
     })
 }
 
-/// The places of the old name at `at`, each with the new name.
+/// Returns the edits that rename the symbol at an offset.
 ///
 /// # Errors
 ///
 /// The reason why it cannot have this name.
-pub fn rename(deck: &Inputs, file: &str, at: usize, new: &str) -> Result<Vec<TextEdit>, String> {
-    let thing = things(deck, file, at)
+pub fn rename(
+    deck: &Inputs,
+    file: &str,
+    offset: usize,
+    new_name: &str,
+) -> Result<Vec<TextEdit>, String> {
+    let symbol = symbols_at(deck, file, offset)
         .into_iter()
         .next()
         .ok_or("nothing in a protocol has this name")?;
-    let pairs = pairs(&thing, new);
+    let pairs = name_pairs(&symbol, new_name);
 
     let mut edits: Vec<TextEdit> = Vec::new();
-    for place in thing.places() {
-        let written = &place.source.text[place.range.clone()];
-        if let Some((_, new)) = pairs.iter().find(|(old, _)| old == written) {
-            edits.push((place, new.clone()));
+    for span in symbol.references() {
+        let spelling = &span.source.text[span.range.clone()];
+        if let Some((_, new_name)) = pairs.iter().find(|(old, _)| old == spelling) {
+            edits.push((span, new_name.clone()));
         }
     }
 
-    // The new name may have another meaning, or belong to something else.
-    let renamed = replaced(&thing.source, &edits);
-    if let (Ok(_), Err(mistakes)) = (protocol::read(&thing.source), protocol::read(&renamed)) {
-        let first = mistakes.first().map(said).unwrap_or_default();
+    // The new name may be a keyword, or be taken. That only shows if the protocol had no errors.
+    let renamed = apply_edits(&symbol.source, &edits);
+    if let (Ok(_), Err(errors)) = (protocol::read(&symbol.source), protocol::read(&renamed)) {
+        let first = errors.first().map(message_with_help).unwrap_or_default();
         return Err(first);
     }
 
-    if thing.asked.kind != "name" {
-        edits.extend(elsewhere(deck, &renamed, &pairs));
+    // The kind `name` is local to a rule or a claim.
+    if symbol.occurrence.kind != "name" {
+        edits.extend(edits_outside_protocol(deck, &renamed, &pairs));
     }
     Ok(edits)
 }
 
-/// The names that change. The plural of a role follows its name.
-fn pairs(thing: &Thing, new: &str) -> Vec<Pair> {
-    let old = thing.name();
-    let mut pairs = vec![(old.to_string(), new.to_string())];
-    if thing.asked.kind == "role" {
-        pairs.push((plural(old), plural(new)));
+/// Returns the names that change. The plural of a role follows its name.
+fn name_pairs(symbol: &Symbol, new_name: &str) -> Vec<NamePair> {
+    let old = symbol.name();
+    let mut pairs = vec![(old.to_string(), new_name.to_string())];
+    if symbol.occurrence.kind == "role" {
+        pairs.push((plural(old), plural(new_name)));
         if former_plural(old) != plural(old) {
-            pairs.push((former_plural(old), plural(new)));
+            pairs.push((former_plural(old), plural(new_name)));
         }
     }
     pairs
 }
 
-fn said(mistake: &Diagnostic) -> String {
-    let help = mistake.help.as_deref().unwrap_or_default();
-    format!("{}: {help}", mistake.message)
+fn message_with_help(error: &Diagnostic) -> String {
+    let help = error.help.as_deref().unwrap_or_default();
+    format!("{}: {help}", error.message)
         .trim_end_matches([':', ' '])
         .to_string()
 }
 
-/// A text after these edits, which are in its order.
-fn replaced(source: &Source, edits: &[TextEdit]) -> Arc<Source> {
+/// Applies edits, which must be in the order of the text.
+fn apply_edits(source: &Source, edits: &[TextEdit]) -> Arc<Source> {
     let mut text = String::new();
-    let mut at = 0;
-    for (place, new) in edits {
-        text.push_str(&source.text[at..place.range.start]);
-        text.push_str(new);
-        at = place.range.end;
+    let mut copied = 0;
+    for (span, new_name) in edits {
+        text.push_str(&source.text[copied..span.range.start]);
+        text.push_str(new_name);
+        copied = span.range.end;
     }
-    text.push_str(&source.text[at..]);
+    text.push_str(&source.text[copied..]);
     Source::new(source.path.as_str(), text)
 }
 
 /// A file in which some names have been replaced already.
-struct Draft {
+struct RenameDraft {
     file: &'static str,
     source: Arc<Source>,
-    /// Each place of an old name, the new one, and whether it has been replaced.
+    /// Each range of an old name in `source`, the new name, and whether it has been replaced.
     names: Vec<(Range<usize>, String, bool)>,
-    /// The same places in the text that was read last.
-    read: Vec<Range<usize>>,
+    /// The same ranges in the text that was parsed last.
+    parsed_ranges: Vec<Range<usize>>,
 }
 
-impl Draft {
-    fn new(deck: &Inputs, file: &'static str, pairs: &[Pair]) -> Option<Draft> {
+impl RenameDraft {
+    fn new(deck: &Inputs, file: &'static str, pairs: &[NamePair]) -> Option<RenameDraft> {
         let source = text(deck, file)?;
         let mut names = Vec::new();
-        for (old, new) in pairs {
+        for (old, new_name) in pairs {
             let all = source
                 .text
                 .match_indices(old.as_str())
-                .map(|(at, _)| at..at + old.len());
+                .map(|(offset, _)| offset..offset + old.len());
             let whole = all.filter(|range| word_at(&source.text, range.start) == *range);
-            names.extend(whole.map(|range| (range, new.clone(), false)));
+            names.extend(whole.map(|range| (range, new_name.clone(), false)));
         }
 
         names.sort_by_key(|(range, ..)| range.start);
-        Some(Draft {
+        Some(RenameDraft {
             file,
             source,
             names,
-            read: Vec::new(),
+            parsed_ranges: Vec::new(),
         })
     }
 
-    /// The names that have been replaced so far.
+    /// Returns the edits for the names that have been replaced so far.
     fn edits(&self) -> Vec<TextEdit> {
-        let done = self.names.iter().filter(|(.., done)| *done);
-        done.map(|(range, new, _)| (self.source.place(range.clone()), new.clone()))
+        let is_replaced = self.names.iter().filter(|(.., is_replaced)| *is_replaced);
+        is_replaced
+            .map(|(range, new_name, _)| (self.source.place(range.clone()), new_name.clone()))
             .collect()
     }
 
-    /// The text so far, to be read. Scenes without any of the names cannot change, so they are left
-    /// out.
-    fn text(&mut self) -> String {
-        self.read = self.now();
+    /// Returns the text for the next build, and remembers where the names are in it. Scenes without
+    /// any of the names cannot change, so they are left out.
+    fn prepare_text(&mut self) -> String {
+        self.parsed_ranges = self.current_ranges();
 
-        let text = replaced(&self.source, &self.edits()).text.clone();
+        let text = apply_edits(&self.source, &self.edits()).text.clone();
         if self.file != SCENES {
             return text;
         }
         keep_scenes(&text, |scene| {
-            self.read.iter().any(|name| scene.contains(&name.start))
+            self.parsed_ranges
+                .iter()
+                .any(|name| scene.contains(&name.start))
         })
     }
 
-    /// The current places of all names.
-    fn now(&self) -> Vec<Range<usize>> {
-        let mut longer = 0;
-        let mut shorter = 0;
-        let mut places = Vec::new();
-        for (range, new, done) in &self.names {
-            let start = range.start + longer - shorter;
-            let length = if *done { new.len() } else { range.len() };
-            places.push(start..start + length);
-            longer += length;
-            shorter += range.len();
+    /// Returns the ranges of all names after the replacements so far.
+    fn current_ranges(&self) -> Vec<Range<usize>> {
+        let mut bytes_inserted = 0;
+        let mut bytes_removed = 0;
+        let mut ranges = Vec::new();
+        for (range, new_name, is_replaced) in &self.names {
+            let start = range.start + bytes_inserted - bytes_removed;
+            let length = if *is_replaced {
+                new_name.len()
+            } else {
+                range.len()
+            };
+            ranges.push(start..start + length);
+            bytes_inserted += length;
+            bytes_removed += range.len();
         }
-        places
+        ranges
     }
 
-    /// Replaces the names in a place of the text that was read last. Returns whether there are any.
-    fn replace(&mut self, place: &Range<usize>) -> bool {
-        let mut is_new = false;
-        for ((.., done), range) in self.names.iter_mut().zip(&self.read) {
-            if !*done && place.start <= range.start && range.end <= place.end {
-                (*done, is_new) = (true, true);
+    /// Replaces the names in a range of the text that was parsed last. Returns whether any is new.
+    fn replace_names_in(&mut self, error_range: &Range<usize>) -> bool {
+        let mut has_changed = false;
+        for ((.., is_replaced), range) in self.names.iter_mut().zip(&self.parsed_ranges) {
+            if !*is_replaced && error_range.start <= range.start && range.end <= error_range.end {
+                (*is_replaced, has_changed) = (true, true);
             }
         }
-        is_new
+        has_changed
     }
 }
 
-/// The places outside the protocol in which a build misses the old names.
-fn elsewhere(deck: &Inputs, renamed: &Source, pairs: &[Pair]) -> Vec<TextEdit> {
-    let mut drafts: Vec<Draft> = FILES
+/// Returns edits wherever a build with the renamed protocol rejects the old names.
+fn edits_outside_protocol(deck: &Inputs, renamed: &Source, pairs: &[NamePair]) -> Vec<TextEdit> {
+    let mut drafts: Vec<RenameDraft> = FILES_WITH_NAMES
         .iter()
-        .filter_map(|file| Draft::new(deck, file, pairs))
+        .filter_map(|file| RenameDraft::new(deck, file, pairs))
         .filter(|draft| !draft.names.is_empty())
         .collect();
     let mut deck = Inputs {
@@ -215,41 +229,44 @@ fn elsewhere(deck: &Inputs, renamed: &Source, pairs: &[Pair]) -> Vec<TextEdit> {
 
     for _ in 0..ROUNDS_MAX {
         let mut names = drafts.iter().flat_map(|draft| &draft.names);
-        if names.all(|(.., done)| *done) {
+        if names.all(|(.., is_replaced)| *is_replaced) {
             break;
         }
 
         for draft in &mut drafts {
             let files = &mut deck.content.files;
-            files.insert(draft.file.to_string(), draft.text().into_bytes());
+            files.insert(draft.file.to_string(), draft.prepare_text().into_bytes());
         }
 
-        let mut mistakes = Diagnostics::new();
-        site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut mistakes);
+        let mut errors = Diagnostics::new();
+        site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut errors);
 
-        let mut is_new = false;
-        for mistake in mistakes.iter().filter(|mistake| is_missed(mistake, pairs)) {
-            let Place { source, range } = &mistake.place;
+        let mut has_changed = false;
+        for error in errors
+            .iter()
+            .filter(|error| is_about_old_name(error, pairs))
+        {
+            let Place { source, range } = &error.place;
             let file = source.path.strip_prefix(&folder).unwrap_or_default();
             let draft = drafts.iter_mut().find(|draft| draft.file == file);
-            is_new |= draft.is_some_and(|draft| draft.replace(range));
+            has_changed |= draft.is_some_and(|draft| draft.replace_names_in(range));
         }
 
-        if !is_new {
+        if !has_changed {
             break;
         }
     }
-    drafts.iter().flat_map(Draft::edits).collect()
+    drafts.iter().flat_map(RenameDraft::edits).collect()
 }
 
-/// Whether a mistake is about an old name, and the new one would be right.
-fn is_missed(mistake: &Diagnostic, pairs: &[Pair]) -> bool {
-    let instead = mistake.help.as_ref().and_then(|help| help.instead.as_ref());
+/// Returns whether an error is about an old name, and the new one would be valid.
+fn is_about_old_name(error: &Diagnostic, pairs: &[NamePair]) -> bool {
+    let instead = error.help.as_ref().and_then(|help| help.instead.as_ref());
     let Some(Instead { of, known, .. }) = instead else {
         return false;
     };
 
     pairs
         .iter()
-        .any(|(old, new)| of.contains(old) && known.contains(&of.replace(old, new)))
+        .any(|(old, new_name)| of.contains(old) && known.contains(&of.replace(old, new_name)))
 }

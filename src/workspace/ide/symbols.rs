@@ -1,4 +1,4 @@
-//! Finds what a name in a file of the deck stands for.
+//! Turns a name in a file of a deck into its symbol, with definitions and references.
 
 use crate::diagnostic::{Place, Source};
 use crate::protocol;
@@ -11,70 +11,78 @@ use crate::workspace::ide::syntax::{previous_token, word_at};
 use crate::workspace::slice::{SCENES, scene_sections, text};
 use std::sync::Arc;
 
-/// Something with a name in a protocol.
-pub struct Thing {
+/// Something with a name in a protocol, such as a role, a register or a message.
+pub struct Symbol {
     /// The protocol.
     pub source: Arc<Source>,
     /// All names in it.
     pub uses: Vec<Use>,
-    /// The name that was asked about.
-    pub asked: Use,
+    /// One occurrence of the symbol.
+    pub occurrence: Use,
 }
 
-impl Thing {
-    /// Its name where it is declared.
-    pub fn name(&self) -> &str {
-        &self.source.text[self.asked.declared.clone()]
+impl Symbol {
+    fn new(source: &Arc<Source>, uses: &[Use], occurrence: Use) -> Symbol {
+        Symbol {
+            source: source.clone(),
+            uses: uses.to_vec(),
+            occurrence,
+        }
     }
 
-    /// Every place where its protocol names it.
-    pub fn places(&self) -> Vec<Place> {
+    /// Returns its name as it is declared.
+    pub fn name(&self) -> &str {
+        &self.source.text[self.occurrence.declared.clone()]
+    }
+
+    /// Returns all its occurrences in its protocol.
+    pub fn references(&self) -> Vec<Place> {
         let same = self
             .uses
             .iter()
-            .filter(|one| one.declared == self.asked.declared);
-        same.map(|one| self.source.place(one.range.clone()))
+            .filter(|usage| usage.declared == self.occurrence.declared);
+        same.map(|usage| self.source.place(usage.range.clone()))
             .collect()
     }
 
-    /// Where it is declared. For a message, these are the rules that handle it.
+    /// Returns its declaration. A message has none, so it gets the rules that handle it.
     fn definitions(&self) -> Vec<Place> {
-        let mut handled = self.places();
-        handled.retain(|place| {
-            let before = previous_token(&place.source, place.range.start);
-            self.asked.kind == "message"
+        let mut handlers = self.references();
+        handlers.retain(|span| {
+            let before = previous_token(&span.source, span.range.start);
+            self.occurrence.kind == "message"
                 && matches!(before, Some(Token::Name(word)) if word == "on")
         });
 
-        if handled.is_empty() {
-            handled.push(self.source.place(self.asked.declared.clone()));
+        if handlers.is_empty() {
+            handlers.push(self.source.place(self.occurrence.declared.clone()));
         }
-        handled
+        handlers
     }
 }
 
-/// What the name at `at` stands for. Outside protocols, a name may stand for several things.
-pub fn things(deck: &Inputs, file: &str, at: usize) -> Vec<Thing> {
+/// Resolves the name at an offset. Outside protocols, it may match several symbols.
+pub fn symbols_at(deck: &Inputs, file: &str, offset: usize) -> Vec<Symbol> {
     let Some(source) = text(deck, file) else {
         return Vec::new();
     };
     if is_protocol(file) {
         let uses = protocol::names(&source);
-        let asked = uses
+        let occurrence = uses
             .iter()
-            .find(|one| one.range.start <= at && at <= one.range.end);
-        let thing = asked.map(|asked| thing(&source, &uses, asked.clone()));
-        return thing.into_iter().collect();
+            .find(|usage| usage.range.start <= offset && offset <= usage.range.end);
+        let symbol = occurrence.map(|occurrence| Symbol::new(&source, &uses, occurrence.clone()));
+        return symbol.into_iter().collect();
     }
 
-    let name = &source.text[word_at(&source.text, at)];
+    let name = &source.text[word_at(&source.text, offset)];
     // In a scene, only the protocols that it names count.
-    let named = (file == SCENES).then(|| strings_of_scene_at(&source.text, at));
+    let named = (file == SCENES).then(|| strings_of_scene_at(&source.text, offset));
     let named = named.flatten();
 
-    let mut things = Vec::new();
+    let mut symbols = Vec::new();
     for path in deck.content.files.keys() {
-        let Some(protocol) = protocol_in(path) else {
+        let Some(protocol) = protocol_name(path) else {
             continue;
         };
         if named
@@ -88,14 +96,19 @@ pub fn things(deck: &Inputs, file: &str, at: usize) -> Vec<Thing> {
         };
 
         let uses = protocol::names(&source);
+        // The kind `name` is local to a rule or a claim, so other files cannot refer to it.
         let mut found = uses.clone();
-        found.retain(|one| one.kind != "name" && source.text[one.range.clone()] == *name);
+        found.retain(|usage| usage.kind != "name" && source.text[usage.range.clone()] == *name);
 
-        found.sort_by_key(|one| one.declared.start);
-        found.dedup_by_key(|one| one.declared.start);
-        things.extend(found.into_iter().map(|asked| thing(&source, &uses, asked)));
+        found.sort_by_key(|usage| usage.declared.start);
+        found.dedup_by_key(|usage| usage.declared.start);
+        symbols.extend(
+            found
+                .into_iter()
+                .map(|occurrence| Symbol::new(&source, &uses, occurrence)),
+        );
     }
-    things
+    symbols
 }
 
 /// Returns the strings in the scene around an offset, or `None` outside all scenes.
@@ -109,41 +122,33 @@ fn strings_of_scene_at(text: &str, offset: usize) -> Option<Vec<String>> {
     Some(strings.collect())
 }
 
-fn thing(source: &Arc<Source>, uses: &[Use], asked: Use) -> Thing {
-    Thing {
-        source: source.clone(),
-        uses: uses.to_vec(),
-        asked,
-    }
-}
-
-/// The name of a protocol, by its file.
-fn protocol_in(file: &str) -> Option<&str> {
+/// Returns the name of the protocol in a file, or `None` for other files.
+fn protocol_name(file: &str) -> Option<&str> {
     file.strip_prefix("protocols/")?.strip_suffix(".protocol")
 }
 
-/// Every place where the protocol names what the name at `at` stands for.
-pub fn places(deck: &Inputs, file: &str, at: usize) -> Vec<Place> {
-    let things = things(deck, file, at);
-    things.iter().flat_map(Thing::places).collect()
+/// Returns the occurrences in protocols of the symbols that the name at an offset refers to.
+pub fn find_references(deck: &Inputs, file: &str, offset: usize) -> Vec<Place> {
+    let symbols = symbols_at(deck, file, offset);
+    symbols.iter().flat_map(Symbol::references).collect()
 }
 
-/// Where the name at `at` is defined: in a protocol, as a scene, or as a protocol.
-pub fn definitions(deck: &Inputs, file: &str, at: usize) -> Vec<Place> {
-    let things = things(deck, file, at);
-    let mut all: Vec<Place> = things.iter().flat_map(Thing::definitions).collect();
+/// Returns where the name at an offset is defined: in a protocol, as a scene, or as a protocol.
+pub fn find_definitions(deck: &Inputs, file: &str, offset: usize) -> Vec<Place> {
+    let symbols = symbols_at(deck, file, offset);
+    let mut spans: Vec<Place> = symbols.iter().flat_map(Symbol::definitions).collect();
     let Some(source) = text(deck, file).filter(|_| !is_protocol(file)) else {
-        return all;
+        return spans;
     };
 
-    let name = &source.text[word_at(&source.text, at)];
+    let name = &source.text[word_at(&source.text, offset)];
     let protocol = text(deck, &format!("protocols/{name}.protocol"));
-    all.extend(protocol.map(|protocol| protocol.place(0..0)));
+    spans.extend(protocol.map(|protocol| protocol.place(0..0)));
 
     if let Some(scenes) = text(deck, SCENES).filter(|_| file != SCENES) {
         let mut sections = scene_sections(&scenes.text).into_iter();
         let scene = sections.find(|section| section.name == name);
-        all.extend(scene.map(|section| scenes.place(section.name_range)));
+        spans.extend(scene.map(|section| scenes.place(section.name_range)));
     }
-    all
+    spans
 }
