@@ -16,11 +16,12 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 /// The maximum size of all files in an archive that somebody opens, in bytes.
 const UNPACKED_MAX: u64 = 1 << 26;
 
-/// How long the name of a deck's folder may be: with an ending it must fit into 255 bytes, and with
-/// the names of pages and of a folder to unpack it in, into the 260 letters of Windows.
+/// How long the name of a deck's folder may be: with an extension it must fit into 255 bytes, and
+/// with the names of pages and of a folder to unpack it in, into the 260 characters of a path on
+/// Windows.
 const FOLDER_BYTES_MAX: usize = 100;
 
-/// A ZIP archive with these files in one folder, and a text that tells how to open them.
+/// Packs these files into one folder of a ZIP archive, with a guide on how to open them.
 ///
 /// # Errors
 ///
@@ -34,7 +35,7 @@ pub fn zip<'f>(
     packed(folder, [guide].into_iter().chain(files))
 }
 
-/// A ZIP archive with only these files, in one folder.
+/// Packs only these files into one folder of a ZIP archive.
 ///
 /// # Errors
 ///
@@ -43,14 +44,15 @@ pub fn pack(folder: &str, files: &Files) -> ZipResult<Vec<u8>> {
     packed(folder, each(files))
 }
 
-/// The name and the bytes of each file.
+/// Returns the name and the borrowed bytes of each file.
 pub fn each(files: &Files) -> impl Iterator<Item = (String, Cow<'_, [u8]>)> {
     files
         .iter()
         .map(|(name, bytes)| (name.clone(), bytes.into()))
 }
 
-/// Every file carries the date 1980-01-01, the earliest that the format knows.
+/// Writes an archive. Every file gets the date 1980-01-01, the earliest that the format knows, so
+/// that the same files give the same bytes.
 fn packed<'a>(
     folder: &str,
     files: impl Iterator<Item = (String, Cow<'a, [u8]>)>,
@@ -71,7 +73,7 @@ fn packed<'a>(
     Ok(archive.finish()?.into_inner())
 }
 
-/// The files in a ZIP archive, however it was made.
+/// Returns the files in a ZIP archive, however it was made.
 ///
 /// # Errors
 ///
@@ -90,6 +92,8 @@ pub fn unpack(bytes: &[u8]) -> ZipResult<Files> {
         let name = name.to_string_lossy().replace('\\', "/");
 
         let mut contents = Vec::new();
+        // The size in the header may lie. One byte more than allowed reveals a file that is too
+        // large.
         file.take(left + 1).read_to_end(&mut contents)?;
         let size = contents.len() as u64;
         left = left.checked_sub(size).ok_or_else(|| {
@@ -101,8 +105,8 @@ pub fn unpack(bytes: &[u8]) -> ZipResult<Files> {
     Ok(files)
 }
 
-/// Whether these bytes are an archive as [`zip`] makes them. One to which somebody has added a file
-/// is not: that file has the date of its day.
+/// Returns whether these bytes are an archive that Synod made for readers. One to which somebody
+/// has added a file is not: that file has a real date.
 pub fn is_ours(bytes: &[u8]) -> bool {
     let Ok(mut archive) = ZipArchive::new(Cursor::new(bytes)) else {
         return false;
@@ -128,8 +132,8 @@ fn guide(title: &str) -> String {
     )
 }
 
-/// The name of a deck's folder in its archive, and of the archive: its title in lower case, with
-/// dashes for all but letters and digits, in a length and a form that every system takes.
+/// Returns the name of a deck's folder in its archive, and of the archive: its title in lower case,
+/// with dashes for all but letters and digits, in a length and a form that every system accepts.
 pub fn folder(title: &str) -> String {
     let words: Vec<String> = title
         .split(|character: char| !character.is_alphanumeric())
@@ -143,7 +147,7 @@ pub fn folder(title: &str) -> String {
         return "deck".to_string();
     }
 
-    // Windows means a device by `con` and by `con.zip`, whatever folder they are in.
+    // Windows reserves `con`, and `con.zip` too, for a device, whatever folder they are in.
     let is_device = ["con", "prn", "aux", "nul"].contains(&name) || is_port(name);
     if is_device {
         format!("{name}-deck")
@@ -152,7 +156,7 @@ pub fn folder(title: &str) -> String {
     }
 }
 
-/// Whether Windows means a port by this name: `com1`, `lpt3`.
+/// Returns whether Windows reserves this name for a port: `com1`, `lpt3`.
 fn is_port(name: &str) -> bool {
     let number = name
         .strip_prefix("com")

@@ -201,7 +201,7 @@ pub struct DeckFolder {
 impl FromStr for DeckFolder {
     type Err = String;
 
-    /// Reads `NAME=DIR` or `DIR`. A deck in `lesson/content` is called `lesson`.
+    /// Parses `NAME=DIR` or `DIR`. A deck in `lesson/content` is called `lesson`.
     fn from_str(text: &str) -> Result<DeckFolder, String> {
         let (name, content) = match text.split_once('=') {
             Some((name, content)) => (Some(name.to_string()), content),
@@ -216,7 +216,7 @@ impl FromStr for DeckFolder {
     }
 }
 
-/// The name of a deck in this folder: the last part of the path that says more than `content`.
+/// Returns the name for the deck in a folder: the last component of the path other than `content`.
 fn name_of(content: &Path) -> Option<String> {
     let mut names = content.components().rev().filter_map(|part| match part {
         Component::Normal(name) => name.to_str(),
@@ -226,19 +226,19 @@ fn name_of(content: &Path) -> Option<String> {
     Some(name.to_string())
 }
 
-/// Whether an output folder can have this name.
+/// Returns whether an output folder can have this name.
 fn is_usable(name: &str) -> bool {
     // The front page is next to the folders of the decks.
     let is_taken = name.eq_ignore_ascii_case("index.html");
     !is_taken && !name.is_empty() && !name.starts_with('.') && !name.contains(['/', '\\'])
 }
 
-/// Reads the link to a run.
+/// Parses the link to a run.
 fn linked(text: &str) -> Result<Linked, String> {
     link::read_address(text).ok_or_else(|| "copy all of the address, from `#run=` on".to_string())
 }
 
-/// Reads a sentence and when it ends.
+/// Parses `MS: SENTENCE`: a sentence, and the time at which it ends.
 fn stop(text: &str) -> Result<Stop, String> {
     let (at, say) = text.split_once(':').unwrap_or_default();
     match at.trim().parse() {
@@ -251,7 +251,7 @@ fn stop(text: &str) -> Result<Stop, String> {
     }
 }
 
-/// Reads the name of a theme, which is also the name of its file.
+/// Parses the name of a theme, which is also the name of its file.
 fn theme_name(text: &str) -> Result<String, String> {
     let is_small = |letter: char| matches!(letter, 'a'..='z' | '0'..='9' | '-');
     if !text.is_empty() && !text.starts_with('-') && text.chars().all(is_small) {
@@ -261,7 +261,7 @@ fn theme_name(text: &str) -> Result<String, String> {
     }
 }
 
-/// Reads the tag of a language, which is also the name of a file and of a folder.
+/// Parses the tag of a language, which is also the name of a file and of a folder.
 fn language_tag(text: &str) -> Result<String, String> {
     if settings::is_language_tag(text) {
         Ok(text.to_string())
@@ -270,7 +270,7 @@ fn language_tag(text: &str) -> Result<String, String> {
     }
 }
 
-/// An error message if two decks have the same name.
+/// Returns an error message if two decks have the same name.
 pub fn named_alike(decks: &[DeckFolder]) -> Option<String> {
     for (nth, deck) in decks.iter().enumerate() {
         // Some file systems ignore case.
@@ -315,8 +315,8 @@ impl Options {
     }
 }
 
-/// The command line, including the names of the lessons, so that help and completions list them and
-/// a misspelt name gets a suggestion.
+/// Returns the definition of the command line. It includes the names of the lessons, so that help
+/// and completions list them and a misspelt name gets a suggestion.
 pub fn command(lessons: &[&'static str]) -> clap::Command {
     let names = lessons.iter().map(PossibleValue::new);
     let names = PossibleValuesParser::new(names.collect::<Vec<_>>());

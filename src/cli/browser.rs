@@ -13,9 +13,9 @@ use std::time::{Duration, Instant};
 use std::{fs, io};
 use tempfile::TempDir;
 
-/// The variable that names a browser, for other tools, too.
+/// The environment variable that names a browser. Other tools use it too.
 const VARIABLE: &str = "CHROME_PATH";
-/// The names of browsers among the programs of a system.
+/// The names of browsers to look for on the `PATH`.
 const NAMES: [&str; 9] = [
     "chromium",
     "chromium-browser",
@@ -27,7 +27,7 @@ const NAMES: [&str; 9] = [
     "msedge",
     "chromium-headless-shell",
 ];
-/// Where they are on macOS and Windows, for everybody or in somebody's home folder.
+/// Where browsers are installed on macOS and Windows. Relative paths start at the home folder.
 const PLACES: [&str; 12] = [
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
@@ -58,16 +58,16 @@ const OPTIONS: [&str; 11] = [
 ];
 /// How long a browser may take. Only one that hangs takes minutes.
 const PATIENCE: Duration = Duration::from_secs(240);
-/// How long it may take until a browser uses its profile, even if it starts itself anew.
+/// How long it may take until a browser uses its profile, even if it relaunches itself.
 const START: Duration = Duration::from_secs(20);
 /// How long a browser may take to end when its file is complete. Some never do, such as Chrome on a
 /// Mac while one of its windows is open.
 const FAREWELL: Duration = Duration::from_secs(2);
-/// How often to look whether it is done.
+/// How often to check whether it is done.
 const PAUSE: Duration = Duration::from_millis(20);
 /// The files by which a running browser keeps others away from its profile.
 const LOCKS: [&str; 2] = ["SingletonLock", "lockfile"];
-/// The characters of a path that an address has as they are.
+/// The characters of a path that are percent-encoded in a URL.
 const PATH: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'/')
     .remove(b':')
@@ -75,9 +75,8 @@ const PATH: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'_');
 
-/// How many elements are beside each other on a page.
+/// How many elements are side by side on a contact sheet.
 const COLUMNS: usize = 4;
-/// The space that a browser may take from a window for itself, in pixels.
 /// The size of something that a browser draws, in pixels.
 #[derive(Clone, Copy, Debug)]
 pub struct Size {
@@ -85,24 +84,26 @@ pub struct Size {
     pub height: u32,
 }
 
+/// The height that a browser may take from a window for itself, in pixels.
 pub const EDGE: u32 = 200;
 
 /// A browser, with a folder for the pages that it draws.
 pub struct Browser {
     program: PathBuf,
     folder: TempDir,
-    /// Whether it needs what [`Browser::relent`] prepares.
+    /// Whether it runs without its sandbox, on pages in the home folder.
     is_confined: bool,
 }
 
 /// A kind of file that browsers make from a page.
 struct Product {
-    /// The option that asks for it, with the name of the file.
+    /// The flag that requests it, and the name of the file.
     option: (&'static str, &'static str),
     /// The last bytes of every such file that is complete.
     end: &'static [u8],
 }
 
+/// A PNG file ends with the chunk `IEND` and its fixed checksum.
 const PICTURE: Product = Product {
     option: ("--screenshot", "made.png"),
     end: b"IEND\xAEB`\x82",
@@ -113,7 +114,7 @@ const DOCUMENT: Product = Product {
 };
 
 impl Browser {
-    /// Finds a browser. Its folder is beside `file`.
+    /// Finds a browser, and creates its temporary folder beside `output_file`.
     pub fn find(file: &Path) -> Result<Browser, Failure> {
         let program = program().ok_or_else(|| {
             Failure::Machine(format!(
@@ -175,7 +176,8 @@ impl Browser {
         self.run(&DOCUMENT, &more, page)
     }
 
-    /// Makes a file from a page, and returns it.
+    /// Renders a page to a file, and returns its bytes. After a failure, it tries once more as for
+    /// a confined browser.
     fn run(&mut self, product: &Product, more: &[&str], page: &str) -> Result<Vec<u8>, Failure> {
         loop {
             if let Some(file) = self.attempt(product, more, page)? {
@@ -193,9 +195,8 @@ impl Browser {
         }
     }
 
-    /// Prepares for a browser that cannot do what others can. In a container, it often cannot make
-    /// its sandbox. If it comes from Ubuntu's store, it reads only what is visible in the home
-    /// folder.
+    /// Prepares for a confined browser. In a container, it often cannot create its sandbox. If it
+    /// comes from Ubuntu's store, it reads only what is visible in the home folder.
     fn relent(&mut self) -> Result<(), Failure> {
         self.is_confined = true;
 
@@ -220,7 +221,7 @@ impl Browser {
         Ok(())
     }
 
-    /// Starts the browser once. `None` if it makes no file.
+    /// Starts the browser once. Returns `None` if it makes no file.
     fn attempt(
         &self,
         product: &Product,
@@ -246,7 +247,7 @@ impl Browser {
         command
             .args(OPTIONS)
             .args(more)
-            .args((self.is_confined || is_root(&folder)).then_some("--no-sandbox"))
+            .args((self.is_confined || is_owned_by_root(&folder)).then_some("--no-sandbox"))
             .arg(format!("--user-data-dir={}", profile.display()))
             .arg(format!("{}={}", product.option.0, made.display()))
             .arg(format!("file:///{path}#{hash}"));
@@ -257,7 +258,8 @@ impl Browser {
         })
     }
 
-    /// Runs a command until there is a file, and ends it. `None` if there will be no file.
+    /// Runs a command until `file` returns the output, and then ends it. Returns `None` if there
+    /// will be no file.
     fn wait(
         &self,
         command: &mut Command,
@@ -281,8 +283,8 @@ impl Browser {
                 break file;
             }
 
-            // The process may be a script that has started a browser in vain. Or it has ended, but
-            // the browser has started itself anew. Its profile tells whether it is there.
+            // The process may be a script that has failed to start a browser. Or it has ended, but
+            // the browser has relaunched itself. The profile tells whether a browser is there.
             let is_running = if ended.is_none() {
                 profile.exists()
             } else {
@@ -325,25 +327,27 @@ impl Drop for Browser {
     }
 }
 
-/// Whether a running browser keeps others away from its profile.
+/// Returns whether a running browser has locked its profile.
 fn is_locked(profile: &Path) -> bool {
+    // `SingletonLock` is a dangling link, so it must not be followed.
     LOCKS
         .into_iter()
         .any(|name| profile.join(name).symlink_metadata().is_ok())
 }
 
-/// Whether this folder of ours belongs to the administrator, for whom browsers make no sandbox.
+/// Returns whether this folder of ours belongs to root, for whom browsers refuse to run with a
+/// sandbox.
 #[cfg(unix)]
-fn is_root(folder: &Path) -> bool {
+fn is_owned_by_root(folder: &Path) -> bool {
     fs::metadata(folder).is_ok_and(|folder| folder.uid() == 0)
 }
 
 #[cfg(not(unix))]
-fn is_root(_: &Path) -> bool {
+fn is_owned_by_root(_: &Path) -> bool {
     false
 }
 
-/// A page with elements of this size, side by side.
+/// Returns a page with elements of this size in a grid.
 pub fn sheet(elements: &[String], Size { width, height }: Size, style: &str) -> String {
     format!(
         "<!doctype html><meta charset=\"utf-8\"><style>body{{margin:0;display:grid;\
@@ -352,7 +356,7 @@ pub fn sheet(elements: &[String], Size { width, height }: Size, style: &str) -> 
     )
 }
 
-/// The program of a browser.
+/// Finds the executable of a browser.
 fn program() -> Option<PathBuf> {
     if let Some(named) = std::env::var_os(VARIABLE).filter(|named| !named.is_empty()) {
         return Some(named.into());
@@ -365,6 +369,7 @@ fn program() -> Option<PathBuf> {
         .flat_map(|name| folders.iter().map(move |folder| folder.join(name)));
 
     let home = std::env::home_dir().unwrap_or_default();
+    // `join` leaves an absolute path as it is.
     named
         .chain(PLACES.map(|place| home.join(place)))
         .find(|path| path.is_file())

@@ -122,7 +122,7 @@ fn studio_files(folder: &Path) -> Result<Files, Failure> {
     Ok(files)
 }
 
-/// How many slides a deck has, and what has become of its files.
+/// Returns how many slides a deck has, and how many files were written and removed.
 fn told(site: &Site, changes: &OutputChanges) -> String {
     let slides = counted(site.card.n_slides, "slide");
     let written = counted(changes.written.len(), "file");
@@ -130,7 +130,7 @@ fn told(site: &Site, changes: &OutputChanges) -> String {
     format!("{slides}, {written} written, {removed} removed")
 }
 
-/// The inputs of all decks, each with the title and folder of the next one.
+/// Reads the inputs of all decks, and gives each the title and folder of the next one.
 fn read_all(
     own: &[Options],
     decks: &[DeckFolder],
@@ -161,14 +161,14 @@ fn read_all(
     Ok(inputs)
 }
 
-/// The options for building one of the decks.
+/// Returns the options for building one of the decks.
 fn options_of(options: &Options, deck: &DeckFolder) -> Options {
     let mut options = files::options_for(options, &deck.content);
     options.out.push(&deck.name);
     options
 }
 
-/// Builds all decks, and reports the mistakes of each. If any has some, nothing is written.
+/// Builds all decks, and reports the errors of each. If any has some, nothing is written.
 fn make_all(own: &[Options], inputs: Vec<Inputs>) -> Result<Vec<Site>, Failure> {
     let sites = own
         .iter()

@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tempfile::TempDir;
 
-/// The start and the end of the name of a folder of drafts.
+/// The prefix and the suffix of the name of a folder of drafts.
 const DRAFTS: (&str, &str) = (".synod-", ".draft");
 /// How long to wait before each new attempt to rename or remove a file, in milliseconds. Virus
 /// scanners and programs like Dropbox open every new file for a moment, and Windows then refuses.
@@ -18,8 +18,8 @@ const RETRY_DELAYS: [u64; 9] = [5, 10, 20, 40, 80, 160, 320, 640, 1280];
 /// Windows' `ERROR_SHARING_VIOLATION` and `ERROR_LOCK_VIOLATION`, which have no [`ErrorKind`].
 const IN_USE: [i32; 2] = [32, 33];
 
-/// The contents of an input file of at most `max` bytes; `None` if there is no such file. It may be
-/// a link, because authors share files in this way.
+/// Reads an input file of limited size, or returns `None` if there is none. It may be a link,
+/// because authors share files in this way.
 pub fn read(path: &Path, max: u64) -> Result<Option<Vec<u8>>, Failure> {
     let Some(metadata) = regular(path, fs::metadata(path))? else {
         return Ok(None);
@@ -36,8 +36,8 @@ pub fn read(path: &Path, max: u64) -> Result<Option<Vec<u8>>, Failure> {
         .map_err(|error| failure("read", path, &error))
 }
 
-/// The contents of a file that is about to be replaced; `None` if there is no such file. It must
-/// not be a link, because Synod never writes any.
+/// Reads a file that is about to be replaced, or returns `None` if there is none. It must not be a
+/// link, because Synod never writes any.
 pub fn read_output(path: &Path) -> Result<Option<Vec<u8>>, Failure> {
     match regular(path, fs::symlink_metadata(path))? {
         None => Ok(None),
@@ -47,7 +47,7 @@ pub fn read_output(path: &Path) -> Result<Option<Vec<u8>>, Failure> {
     }
 }
 
-/// Whether there is a folder at `path`. Fails if there is something else.
+/// Returns whether there is a folder at `path`. Fails if there is something else.
 pub fn is_folder(path: &Path) -> Result<bool, Failure> {
     match existing(path, fs::metadata(path))? {
         Some(metadata) if !metadata.is_dir() => Err(in_the_way(path, &metadata, "a folder")),
@@ -100,6 +100,7 @@ pub fn replace(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
 }
 
 fn replace_with(path: &Path, bytes: &[u8], permissions: Option<Permissions>) -> io::Result<()> {
+    // The draft is in the same folder, because a rename cannot cross file systems.
     let drafts = drafts_in(folder_of(path))?;
     let draft = drafts.path().join("draft");
     fs::write(&draft, bytes)?;
@@ -135,7 +136,7 @@ fn is_in_use(error: &io::Error) -> bool {
     error.kind() == ErrorKind::ResourceBusy || code.is_some_and(|code| IN_USE.contains(&code))
 }
 
-/// The folder around a file. A name without a path is in the current folder.
+/// Returns the folder that contains a file. A name without a path is in the current folder.
 pub fn folder_of(file: &Path) -> &Path {
     let folder = file
         .parent()
@@ -176,7 +177,7 @@ pub fn remove(path: &Path) -> Result<(), Failure> {
         .map_err(|error| failure("remove", path, &error))
 }
 
-/// Where a path leads if every link in it is followed. The file itself need not exist.
+/// Returns where a path leads if every link in it is followed. The file itself need not exist.
 pub fn real(path: &Path) -> Result<PathBuf, Failure> {
     let real = match path.canonicalize() {
         Err(error) if error.kind() == ErrorKind::NotFound => {
@@ -225,7 +226,7 @@ pub fn clear_drafts(folder: &Path) {
     }
 }
 
-/// Makes a folder, and those around it, unless it exists. Returns whether it is new.
+/// Creates a folder and its parents, unless it exists. Returns whether it is new.
 pub fn make_folder(folder: &Path) -> Result<bool, Failure> {
     if is_folder(folder)? {
         return Ok(false);
@@ -244,7 +245,7 @@ pub fn failure(tried: &str, path: &Path, error: &io::Error) -> Failure {
     ))
 }
 
-/// How to fix a system error.
+/// Returns a hint on how to fix a system error.
 pub fn remedy(error: &io::Error) -> &'static str {
     match error.kind() {
         _ if is_in_use(error) => "another program has it open; close it there, and try again",

@@ -34,7 +34,7 @@ pub fn tla(options: &Options, name: &str, folder: &Path) -> Result<(), Failure> 
     )
 }
 
-/// Reads the protocol `name` of a deck.
+/// Parses a protocol of a deck by name.
 fn read(inputs: &Inputs, name: &str, diagnostics: &mut Diagnostics) -> Option<Program> {
     let path = format!("protocols/{name}.protocol");
     let shown = format!("{}/{path}", inputs.content.name);
@@ -46,7 +46,7 @@ fn read(inputs: &Inputs, name: &str, diagnostics: &mut Diagnostics) -> Option<Pr
             .ok();
     }
 
-    // Somebody who misspells a name gets one that exists.
+    // The help suggests a protocol that exists.
     let known = inputs.content.files.keys().filter_map(|path| {
         let name = path.strip_prefix("protocols/")?;
         name.strip_suffix(".protocol")

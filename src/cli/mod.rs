@@ -46,14 +46,14 @@ use std::time::{Duration, Instant};
 
 /// The reason why a command failed.
 pub(crate) enum Failure {
-    /// Mistakes in the content, already reported.
+    /// Errors in the content, which have already been reported.
     Mistakes,
     /// A system error; the message contains the path.
     Machine(String),
 }
 
 impl Failure {
-    /// The message of a system error; empty for mistakes, which have already been reported.
+    /// Returns the message of a system error; it is empty for errors in the content.
     fn into_message(self) -> String {
         match self {
             Failure::Mistakes => String::new(),
@@ -61,7 +61,7 @@ impl Failure {
         }
     }
 
-    /// Adds `more` to the message of a system error.
+    /// Appends a note to the message of a system error.
     fn and(self, more: &str) -> Failure {
         match self {
             Failure::Mistakes => Failure::Mistakes,
@@ -70,7 +70,7 @@ impl Failure {
     }
 }
 
-/// Runs the command that the process was started with. Exit codes: 0 success, 1 mistakes in the
+/// Runs the command that the process was started with. Exit codes: 0 success, 1 errors in the
 /// content, 2 wrong usage, 3 a system error. `content` is the deck about Paxos, and `lessons`
 /// contains the other decks that `synod new` can copy.
 pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> ExitCode {
@@ -156,13 +156,14 @@ fn new(
     say(options, &said?)
 }
 
-/// Whether somebody has just opened the program: without a command, where there is no deck.
+/// Returns whether the program was probably started by a double click: in a terminal, without
+/// arguments, where there is no deck.
 fn is_double_click(options: &Options) -> bool {
     let has_arguments = std::env::args_os().len() > 1;
     !has_arguments && !options.content.exists() && std::io::stdout().is_terminal()
 }
 
-/// Reports a failure that has not been reported yet.
+/// Prints a failure that has not been reported yet, and returns its exit code.
 fn exit_code(done: Result<(), Failure>) -> ExitCode {
     match done {
         Ok(()) => ExitCode::SUCCESS,
@@ -197,6 +198,7 @@ fn help(command: clap::Command, topic: Option<String>) -> Result<(), Failure> {
 fn build(options: &Options, mut extras: Extras) -> Result<(), Failure> {
     let started = Instant::now();
     output::apart(&options.out, &[&options.content, options.templates()])?;
+    // Once `deck.html` exists, it must not become stale.
     extras.single |= output::has_single(&options.out);
 
     let (mut site, before) = make(options, read(options, extras)?)?.ok_or_else(|| {
@@ -212,6 +214,7 @@ fn build(options: &Options, mut extras: Extras) -> Result<(), Failure> {
 }
 
 fn check(options: &Options) -> Result<(), Failure> {
+    // Everything optional is built too, so that no error can hide in it.
     let extras = Extras {
         advice: true,
         single: true,
@@ -231,7 +234,7 @@ fn prepare(options: &Options, site: &Site) -> Result<Output, Failure> {
     Output::prepare(&options.out, Purpose::Deck, site.all_bytes(), options.quiet)
 }
 
-/// Moves drafts to their places, and warns about pages that somebody has edited.
+/// Moves drafts to their final paths, and warns about pages that somebody has edited.
 fn publish(options: &Options, output: Output) -> Result<OutputChanges, Failure> {
     let changes = output.publish()?;
     warn_of_edited(options, &changes);
@@ -255,6 +258,7 @@ fn zip(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<(), Fail
     may_be_replaced(&file, "an archive", archive::is_ours)?;
     disk::replace(&file, &bytes)?;
 
+    // The archive also contains the guide.
     let (n_files, kilobytes) = (site.all_files().len() + 1, bytes.len() / 1000);
     say(
         options,
@@ -286,8 +290,8 @@ fn read(options: &Options, extras: Extras) -> Result<Inputs, Failure> {
     })
 }
 
-/// Builds the site in memory, and returns it with the search results cached before the build.
-/// `None` if there are mistakes, which have then been reported.
+/// Builds the site in memory, and returns it with the search cache from before the build. Returns
+/// `None` if there are errors, which have then been reported.
 fn make(options: &Options, inputs: Inputs) -> Result<Option<(Site, String)>, Failure> {
     let mut diagnostics = Diagnostics::new();
     let mut progress = ProgressLine::begin(options, Verdicts::New);
@@ -312,6 +316,7 @@ fn verify(options: &Options, again: bool) -> Result<(), Failure> {
 
     let written = progress.end();
     show_mistakes(options, &diagnostics);
+    // The results are saved first, so that a failure to print does not waste the searches.
     files::keep(&options.content, &before, &content.kept.write());
     written?;
     if any_mistake(&diagnostics) {
@@ -345,7 +350,7 @@ fn report(
     say(options, &text)
 }
 
-/// With `--verbose`, the list of files that a build wrote and removed; otherwise empty.
+/// Lists the files that a build wrote and removed, if `--verbose` is set.
 fn files_told(options: &Options, changes: &OutputChanges) -> String {
     let mut text = String::new();
     if options.verbose {
@@ -398,7 +403,7 @@ fn open_page(address: impl AsRef<OsStr>) {
     }
 }
 
-/// Writes to standard output, unless `--quiet` is set.
+/// Writes to standard output with control characters escaped, unless `--quiet` is set.
 fn say(options: &Options, text: &str) -> Result<(), Failure> {
     if options.quiet {
         Ok(())
@@ -419,13 +424,13 @@ fn print(mut out: impl Write, bytes: &[u8]) -> Result<(), Failure> {
     }
 }
 
-/// Writes to standard error.
+/// Writes to standard error, with control characters escaped.
 fn complain(text: &str) {
     draw(&shown(text));
 }
 
-/// Writes to standard error, with colours if it is a terminal. Untrusted text must go through
-/// [`shown`] first.
+/// Writes to standard error, with colours if it is a terminal. Untrusted text must be escaped
+/// first.
 fn draw(text: &str) {
     let _ = anstream::stderr().write_all(text.as_bytes());
 }

@@ -2,9 +2,9 @@
 //! that somebody else wrote.
 //!
 //! New files are first written as drafts. Until these are complete, nothing else in the folder
-//! changes. Then the list of our files gets the new ones, and files only need to be renamed or
-//! removed. Whenever a command is killed, it therefore leaves only files that the next one
-//! recognizes as ours.
+//! changes. Then the manifest gets the new files, and files only need to be renamed or removed.
+//! Whenever a command is killed, it therefore leaves only files that the next one recognizes as
+//! ours.
 //!
 //! In an existing folder, we rename each file. Replacing the whole folder at once is faster and
 //! avoids the intermediate states, but a server or container that has the folder open would keep
@@ -21,8 +21,8 @@ use std::io;
 use std::path::{Component, Path, PathBuf};
 use tempfile::TempDir;
 
-/// The texts by which we recognize our own files if there is no list: pages, decks, TLA+ modules,
-/// and their configurations.
+/// The texts by which we recognize our own files if there is no manifest: pages, archives of decks,
+/// TLA+ modules, and their configurations.
 const MARKS: [&str; 4] = [
     "<meta name=\"generator\" content=\"Synod\">",
     "/content/deck.toml",
@@ -30,13 +30,13 @@ const MARKS: [&str; 4] = [
     "\\* search ",
 ];
 
-/// What a failure before the first change adds to its message.
+/// The note on a failure that happens before the first change.
 const UNCHANGED: &str = "nothing was changed";
 
-/// All slides in one file.
+/// The file that contains all slides.
 const SINGLE: &str = "deck.html";
 
-/// What a folder is for.
+/// The use of an output folder, which decides what happens to its earlier files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     /// The pages of a deck. Those that it no longer has are removed, and edited ones are replaced.
@@ -47,7 +47,7 @@ pub enum Purpose {
 }
 
 impl Purpose {
-    /// The name of the list of our files.
+    /// Returns the name of the manifest in the folder.
     fn list(self) -> &'static str {
         match self {
             Purpose::Deck => ".synod",
@@ -70,7 +70,8 @@ pub struct OutputChanges {
 }
 
 impl OutputChanges {
-    /// Adds the files that are no longer part of a deck.
+    /// Marks the files that are no longer part of a deck as removed, or as kept if they were
+    /// edited.
     fn add_unneeded(&mut self, folder: &Path, earlier: &FileRecord, unneeded: &FileRecord) {
         for name in unneeded.names() {
             match read(folder, name) {
@@ -91,7 +92,7 @@ pub struct Output {
     /// Whether this command has made the folder, and no other one has written to it first.
     is_new: bool,
     purpose: Purpose,
-    /// Our files before and after the command.
+    /// The manifests before and after the command.
     ours: [FileRecord; 2],
     drafts: TempDir,
     _lock: Option<Handle>,
@@ -196,7 +197,7 @@ impl Output {
         Ok(())
     }
 
-    /// Moves the files to their places, and removes those that are no longer needed.
+    /// Moves the files to their final paths, and removes those that are no longer needed.
     pub fn publish(self) -> Result<OutputChanges, Failure> {
         let again = |failure: Failure| failure.and("then run the command again to complete it");
         let [earlier, next] = &self.ours;
@@ -212,7 +213,7 @@ impl Output {
             self.make_folders()?;
         }
 
-        // Until everything is in its place, the list has the old files and the new ones.
+        // Until everything has been moved, the manifest lists both the old files and the new ones.
         self.write_list(&earlier.and(next)).map_err(again)?;
 
         for name in &self.changes.written {
@@ -224,7 +225,7 @@ impl Output {
         for name in &self.changes.removed {
             let place = self.folder.join(name);
             disk::remove(&place).map_err(again)?;
-            // With its last page, a translation loses its folder.
+            // With its last page, a translation loses its folder. `remove_dir` fails until then.
             let around = place.parent().filter(|around| *around != self.folder);
             around.map(fs::remove_dir);
         }
@@ -239,6 +240,7 @@ impl Output {
         let drafts = self.drafts.path();
         let [_, next] = &self.ours;
         fs::write(drafts.join(self.purpose.list()), next.print())?;
+        // The folder must end up with the permissions that it was created with.
         fs::set_permissions(drafts, fs::metadata(&self.folder)?.permissions())?;
 
         // The drafts are inside the folder, so they first have to leave it.
@@ -273,8 +275,8 @@ fn none_foreign(foreign: &[PathBuf]) -> Result<(), Failure> {
     )))
 }
 
-/// The contents of a file in an output folder; `None` if there is no such file. Fails if a link
-/// leads to it.
+/// Reads a file in an output folder, or returns `None` if there is none. Fails if a link leads to
+/// it.
 fn read(folder: &Path, name: &str) -> Result<Option<Vec<u8>>, Failure> {
     for around in Path::new(name).ancestors().skip(1) {
         if !around.as_os_str().is_empty() {
@@ -284,8 +286,8 @@ fn read(folder: &Path, name: &str) -> Result<Option<Vec<u8>>, Failure> {
     disk::read_output(&folder.join(name))
 }
 
-/// Whether an earlier build has made `deck.html`. Then the next ones keep it up to date, because
-/// somebody may want to send it.
+/// Returns whether an earlier build has made `deck.html`. Then the next ones keep it up to date,
+/// because somebody may want to send it.
 pub fn has_single(folder: &Path) -> bool {
     let list = disk::read_output(&folder.join(Purpose::Deck.list()))
         .ok()
@@ -295,15 +297,16 @@ pub fn has_single(folder: &Path) -> bool {
     ours.names().contains(SINGLE) && folder.join(SINGLE).exists()
 }
 
-/// Whether a file says that Synod wrote it.
+/// Returns whether the contents of a file show that Synod wrote it.
 fn is_marked(bytes: &[u8]) -> bool {
     let text = String::from_utf8_lossy(bytes);
     let [page, archive, module, configuration] = MARKS;
+    // Every ZIP file begins with `PK`, and stores the names of its files uncompressed.
     let is_archive = text.starts_with("PK") && text.contains(archive);
     text.contains(page) || is_archive || text.contains(module) || text.starts_with(configuration)
 }
 
-/// What to add to a message that names only the first of `n` files.
+/// Returns the suffix for a message that names only the first of `n_files`.
 pub fn and_more(n: usize) -> String {
     if n < 2 {
         String::new()
@@ -353,7 +356,7 @@ pub fn apart(folder: &Path, inputs: &[&Path]) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The absolute path without `..`, with links resolved as far as the path exists.
+/// Returns the absolute path without `..`, with links resolved as far as the path exists.
 fn absolute(path: &Path) -> Result<PathBuf, Failure> {
     let path = std::path::absolute(path).map_err(|error| failure("find", path, &error))?;
 

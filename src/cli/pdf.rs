@@ -16,8 +16,8 @@ const LETTER: [&str; 14] = [
     "BZ", "CA", "CL", "CO", "CR", "GT", "MX", "NI", "PA", "PH", "PR", "SV", "US", "VE",
 ];
 
-/// Prints what `choice` names, as at the top of the printable document, in the language of the deck
-/// or in another one.
+/// Prints the deck in one of the layouts that the printable document offers, in the language of the
+/// deck or in another one.
 pub fn pdf(
     options: &Options,
     file: Option<PathBuf>,
@@ -82,7 +82,7 @@ fn with_spaces_in_bookmarks(page: &str) -> String {
     page
 }
 
-/// The paper of the country that this machine is set up for.
+/// Returns the paper size of the country that this machine is set up for.
 fn paper() -> &'static str {
     let named = ["LC_ALL", "LC_PAPER"]
         .map(std::env::var)
@@ -92,7 +92,7 @@ fn paper() -> &'static str {
     paper_of(&named.or_else(sys_locale::get_locale).unwrap_or_default())
 }
 
-/// The paper of a locale, such as `en_US.UTF-8` or `en-US`.
+/// Returns the paper size of a locale, such as `en_US.UTF-8` or `en-US`.
 fn paper_of(locale: &str) -> &'static str {
     let mut parts = locale.split(['_', '-', '.', '@']);
     if parts.any(|part| LETTER.contains(&part)) {
@@ -102,7 +102,6 @@ fn paper_of(locale: &str) -> &'static str {
     }
 }
 
-/// A deck that is not translated into this language.
 fn untranslated(language: &str) -> Failure {
     Failure::Machine(format!(
         "the deck is not translated into `{language}`; `synod translate {language}` begins with it"

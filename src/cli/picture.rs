@@ -1,4 +1,4 @@
-//! Writes a scene of the deck as a picture: one that moves, or the end of its story.
+//! Writes a scene of the deck as an animated picture, or the end of its story as a still one.
 
 use crate::cli::arguments::Options;
 use crate::cli::browser::{self, Browser, EDGE, Size};
@@ -13,18 +13,18 @@ use std::path::Path;
 /// The text before and after the hash in the last line of a file.
 const MARK: (&str, &str) = ("<!-- synod picture ", " -->\n");
 
-/// How long each moment of a GIF file lasts, in hundredths of a second.
+/// How long each frame of a GIF file lasts, in hundredths of a second, the unit of that format.
 const MOMENT: u16 = 12;
-/// How many moments are drawn at once.
+/// How many frames are drawn in one run of the browser.
 const MOMENTS_MAX: usize = 56;
-/// The style of a picture that stands still in light colours.
+/// The style that pauses a picture at the time in `--at`, in light colours.
 const STYLE: &str = ":root{color-scheme:light!important}svg{display:block}.timed{\
                      animation-delay:var(--at)!important;animation-play-state:paused!important}";
 /// How long before its end a story is drawn as a still picture, in milliseconds.
 const END_MS: u32 = 500;
 
-/// Writes a scene's story to a file, in the form that its ending names, or as an SVG to standard
-/// output. Its texts are in the language of the deck, or in another one.
+/// Writes a scene's story to a file, in the format that its extension names, or as an SVG to
+/// standard output. Its texts are in the language of the deck, or in another one.
 pub fn picture(
     options: &Options,
     scene: &str,
@@ -48,7 +48,6 @@ pub fn picture(
         .unwrap_or_default()
         .to_string_lossy()
         .to_lowercase();
-    // People say what they want by the ending of the file.
     let made = match ending.as_str() {
         "png" => still(&picture, file)?,
         "gif" => film(&picture, file)?,
@@ -70,7 +69,7 @@ pub fn picture(
     )
 }
 
-/// The end of the story as a PNG file, large enough for a projector.
+/// Renders the end of the story as a PNG file, large enough for a projector.
 fn still(picture: &Picture, file: &Path) -> Result<Vec<u8>, Failure> {
     let mut browser = Browser::find(file)?;
     let size = size(&picture.svg);
@@ -95,7 +94,7 @@ fn still(picture: &Picture, file: &Path) -> Result<Vec<u8>, Failure> {
     still.ok_or_else(unreadable)
 }
 
-/// The story as a GIF file.
+/// Renders the story as a GIF file.
 fn film(picture: &Picture, file: &Path) -> Result<Vec<u8>, Failure> {
     let mut browser = Browser::find(file)?;
     let moments: Vec<u32> = (0..picture.length_ms)
@@ -117,7 +116,8 @@ fn unreadable() -> Failure {
     Failure::Machine(message.to_string())
 }
 
-/// The picture at a time in milliseconds.
+/// Returns HTML that shows the picture at a time. A negative delay makes its animations start
+/// there.
 fn at(svg: &str, ms: u32) -> String {
     format!(
         "<div style=\"--at:-{}.{:03}s\">{svg}</div>",
@@ -126,7 +126,7 @@ fn at(svg: &str, ms: u32) -> String {
     )
 }
 
-/// The width and the height at which a picture is displayed, in pixels.
+/// Returns the width and the height at which a picture is displayed, in pixels.
 fn size(svg: &str) -> Size {
     let tag = svg.split('>').next().unwrap_or_default();
     Size {
@@ -135,20 +135,20 @@ fn size(svg: &str) -> Size {
     }
 }
 
-/// The attribute `name` of a tag, if it is a number.
+/// Parses the attribute `name` of a tag, if it is a number.
 fn length(tag: &str, name: &str) -> Option<u32> {
     let (_, value) = tag.split_once(&format!(" {name}=\""))?;
     value.split('"').next()?.parse().ok()
 }
 
-/// Adds a last line from which [`is_ours`] recognizes a file. Programs ignore what comes after the
-/// end of a picture or a document.
+/// Appends a line with a hash, by which the file is recognized as ours. Programs ignore what comes
+/// after the end of a picture or a document.
 pub fn signed(file: &[u8]) -> Vec<u8> {
     let mark = format!("\n{}{}{}", MARK.0, sha256(file), MARK.1);
     [file, mark.as_bytes()].concat()
 }
 
-/// Whether Synod wrote this file, and nobody has changed it since.
+/// Returns whether Synod wrote this file, and nobody has changed it since.
 pub fn is_ours(bytes: &[u8]) -> bool {
     // The last line always has the same length.
     let end = bytes.len().checked_sub(signed(b"").len());

@@ -11,7 +11,7 @@ use std::io::Cursor;
 /// How many colours a GIF file can have.
 const COLOURS_MAX: usize = 256;
 
-/// A picture in pixels.
+/// A raster image.
 pub struct Pixels {
     width: usize,
     height: usize,
@@ -20,11 +20,11 @@ pub struct Pixels {
     bytes: Vec<u8>,
 }
 
-/// A rectangle: its left and upper edge, its width and its height.
+/// A rectangle: its left and top edge, its width and its height.
 pub type Part = [usize; 4];
 
 impl Pixels {
-    /// Reads a PNG file with colours. `None` if it is something else.
+    /// Decodes a PNG file in RGB or RGBA. Returns `None` for anything else.
     pub fn read(png: &[u8]) -> Option<Pixels> {
         let mut decoder = Decoder::new(Cursor::new(png));
         decoder.set_transformations(Transformations::normalize_to_color8());
@@ -47,7 +47,7 @@ impl Pixels {
         })
     }
 
-    /// A part of the picture. `None` if it reaches beyond the edges.
+    /// Returns a part of the image, or `None` if the rectangle reaches beyond the edges.
     pub fn part(&self, [left, top, width, height]: Part) -> Option<Pixels> {
         if left + width > self.width || top + height > self.height {
             return None;
@@ -65,7 +65,7 @@ impl Pixels {
         })
     }
 
-    /// The picture as a PNG file.
+    /// Encodes the image as a PNG file.
     pub fn png(&self) -> Option<Vec<u8>> {
         let colour = if self.channels == 3 {
             ColorType::Rgb
@@ -75,9 +75,11 @@ impl Pixels {
         self.written(colour, Vec::new(), &self.bytes)
     }
 
-    /// The picture as a PNG file of at most this size. If necessary, it has fewer colours and less
-    /// detail: photos are small only as JPEG files, but people have links to this one.
+    /// Encodes the image as a PNG file of at most this size. If necessary, it has fewer colours and
+    /// less detail: photos are small only as JPEG files, but people have links to this one.
     pub fn png_within(&self, bytes_max: usize) -> Option<Vec<u8>> {
+        // The side of a block in pixels and the number of colours, from the best quality to the
+        // worst.
         let coarser = [(1, 256), (1, 64), (2, 256), (2, 64), (4, 64)]
             .into_iter()
             .map(|(block, n_colours)| self.coarse(block, n_colours));
@@ -88,12 +90,15 @@ impl Pixels {
             .find(|file| file.len() <= bytes_max)
     }
 
-    /// The picture as a PNG file with so many colours. All pixels of a block have the same one.
+    /// Encodes the image as a PNG file with a palette. All pixels of a square block get the same
+    /// colour.
     fn coarse(&self, block: usize, n_colours: usize) -> Option<Vec<u8>> {
         let opaque: Vec<u8> = self
             .colours()
             .flat_map(|[red, green, blue]| [red, green, blue, u8::MAX])
             .collect();
+        // The quantizer takes RGBA. It samples every tenth pixel, its usual trade of quality for
+        // speed.
         let palette = NeuQuant::new(10, n_colours, &opaque);
 
         let mut indexes = Vec::with_capacity(self.width * self.height);
@@ -113,7 +118,7 @@ impl Pixels {
         self.written(ColorType::Indexed, palette.color_map_rgb(), &indexes)
     }
 
-    /// A PNG file of the same size with these pixels.
+    /// Encodes other pixel data as a PNG file with the size of this image.
     fn written(&self, colour: ColorType, palette: Vec<u8>, bytes: &[u8]) -> Option<Vec<u8>> {
         let width = u32::try_from(self.width).ok()?;
         let height = u32::try_from(self.height).ok()?;
@@ -138,8 +143,7 @@ impl Pixels {
             .map(|pixel| [pixel[0], pixel[1], pixel[2]])
     }
 
-    /// The smallest part that contains everything in which another picture of the same size
-    /// differs.
+    /// Returns the smallest rectangle that contains all differences from an image of the same size.
     fn differs(&self, other: &Pixels) -> Option<Part> {
         let is_other = |y: &usize| self.row(*y) != other.row(*y);
         let top = (0..self.height).find(is_other)?;
@@ -164,14 +168,14 @@ impl Pixels {
     }
 }
 
-/// A picture that moves. Of each moment, only what has changed is kept.
+/// An animation. Each frame stores only the rectangle that has changed.
 #[derive(Default)]
 pub struct Film {
     last: Option<Pixels>,
     changes: Vec<Change>,
 }
 
-/// What changes at a moment, and how long the picture then stays as it is, in hundredths of a
+/// The pixels that change in a frame, and how long the picture then stays, in hundredths of a
 /// second.
 struct Change {
     at: Part,
@@ -180,7 +184,7 @@ struct Change {
 }
 
 impl Film {
-    /// Adds a moment, which lasts for some hundredths of a second.
+    /// Adds a frame. If it equals the previous one, that one lasts longer instead.
     pub fn add(&mut self, now: Pixels, lasts: u16) {
         let part = match &self.last {
             Some(last) => last.differs(&now),
@@ -199,7 +203,7 @@ impl Film {
         self.last = Some(now);
     }
 
-    /// The film as a GIF file that starts over at its end. `None` if it is empty or too large.
+    /// Encodes the animation as a GIF file that loops. Returns `None` if it is empty or too large.
     pub fn gif(&self) -> Option<Vec<u8>> {
         let size = |length: usize| u16::try_from(length).ok();
         let last = self.last.as_ref()?;
@@ -236,19 +240,19 @@ impl Film {
     }
 }
 
-/// The colours of a film. All moments share them, so that nothing flickers.
+/// The colours of an animation. All frames share them, so that nothing flickers.
 struct Palette {
     colours: Vec<[u8; 3]>,
-    /// The nearest of them for each colour that has been asked for.
+    /// A cache of the index of the nearest colour.
     known: HashMap<[u8; 3], u8, FxBuildHasher>,
 }
 
 impl Palette {
-    /// The colours that occur most often.
+    /// Chooses the colours that occur most often.
     fn of(changes: &[Change]) -> Palette {
         let mut counts: BTreeMap<[u8; 3], u64> = BTreeMap::new();
         for Change { pixels, .. } in changes {
-            // Most pixels have the colour of the one before.
+            // Most pixels have the colour of the one before, so counting runs saves lookups.
             let mut run = ([0; 3], 0);
             for colour in pixels.colours() {
                 if colour != run.0 {

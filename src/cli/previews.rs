@@ -9,7 +9,7 @@ use crate::site::Site;
 
 /// How many slides are drawn at once.
 const SLIDES_MAX: usize = 24;
-/// The size of a file in bytes from which WhatsApp shows no picture, less a reserve.
+/// The size of a file in bytes above which WhatsApp shows no picture, less a margin.
 const BYTES_MAX: usize = 290_000;
 
 /// Adds the pictures that the pages of a site and of its translations name.
@@ -21,8 +21,8 @@ pub fn add(options: &Options, site: &mut Site, draws: bool) -> Result<(), Failur
     Ok(())
 }
 
-/// Adds the pictures that the pages of a site name, which are in this part of the output folder. If
-/// a page there is the same as before, so is its picture. The others are drawn if `draws`, and
+/// Adds the pictures for one language, whose pages are in this subfolder of the output. If a page
+/// there is unchanged, its picture is reused. The others are drawn if `render_missing`, and
 /// otherwise left out until the next build.
 fn add_own(options: &Options, folder: &str, site: &mut Site, draws: bool) -> Result<(), Failure> {
     let folder = options.out.join(folder);
@@ -45,6 +45,7 @@ fn add_own(options: &Options, folder: &str, site: &mut Site, draws: bool) -> Res
     }
 
     disk::make_folder(&options.out)?;
+    // The name `page` does not matter: the browser gets its temporary folder beside it.
     let drawn = Browser::find(&options.out.join("page")).and_then(|mut browser| {
         missing
             .chunks(SLIDES_MAX)
@@ -69,7 +70,7 @@ fn add_own(options: &Options, folder: &str, site: &mut Site, draws: bool) -> Res
     Ok(())
 }
 
-/// The pictures of these pages, by name.
+/// Renders the pictures of these pages, and returns them with their file names.
 fn drawn(
     browser: &mut Browser,
     site: &Site,
@@ -81,8 +82,8 @@ fn drawn(
         let contents = &site.files[page];
         browser.keep(page, &contents.bytes())?;
 
-        // A slide in a frame with this name shows neither controls nor what it tells later.
-        // Points that appear one by one are all there.
+        // A slide in a frame with this name shows neither controls nor later sentences. A beat
+        // beyond the last one reveals all points that appear one by one.
         let has_points = contents.text().contains("\" data-points>");
         let end = if has_points { "#beat=99" } else { "" };
         frames.push(format!(

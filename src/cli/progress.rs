@@ -27,7 +27,7 @@ const COLUMNS: usize = 80;
 pub enum Verdicts {
     /// All, as the result of the command.
     Result,
-    /// Only those of searches that took long, in addition to the result.
+    /// Only those of searches that were not cached, once the command has run for a while.
     New,
 }
 
@@ -42,7 +42,9 @@ pub struct ProgressLine<'a> {
     search: Option<(String, Instant)>,
     /// The time that each search has taken before that.
     took: BTreeMap<String, Duration>,
+    /// The subject of the last verdict, whose heading has been printed.
     subject: String,
+    /// The first failure to write the output.
     failure: Result<(), Failure>,
 }
 
@@ -152,7 +154,12 @@ impl<'a> ProgressLine<'a> {
             return;
         }
 
-        let line: String = line.chars().take(columns().saturating_sub(1)).collect();
+        // A line that wraps cannot be erased: `\r` returns to the start of its last row, and
+        // `ESC [K` clears only that.
+        let line: String = line
+            .chars()
+            .take(terminal_width().saturating_sub(1))
+            .collect();
         draw(&format!("\r\x1b[K{line}"));
     }
 
@@ -185,16 +192,16 @@ fn in_words(progress: Progress<'_>) -> String {
     }
 }
 
-/// The width of the terminal, in characters.
+/// Returns the width of the terminal, in characters.
 #[cfg(unix)]
-fn columns() -> usize {
+fn terminal_width() -> usize {
     let size = rustix::termios::tcgetwinsize(std::io::stderr());
     size.map_or(COLUMNS, |size| usize::from(size.ws_col))
         .max(20)
 }
 
-/// The width of the terminal, in characters.
+/// Returns the width of the terminal, in characters.
 #[cfg(not(unix))]
-fn columns() -> usize {
+fn terminal_width() -> usize {
     COLUMNS
 }

@@ -1,11 +1,11 @@
-//! The list of the files that Synod has written to a folder. Its first line names the format. Each
-//! other line holds the checksum of a file's contents, and its name.
+//! The manifest of the files that Synod has written to a folder. Its first line names the format.
+//! Each other line holds the checksum of a file's contents, and its name.
 
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 
-/// The start of the first line. Lists of format 1 have no such line, and the oldest of them have
-/// the size of each file between its hash and its name.
+/// The start of the first line. Manifests of format 1 have no such line, and the oldest of them
+/// have the size of each file between its hash and its name.
 const FORMAT: &str = "format ";
 /// The format that we write.
 const FORMAT_NOW: &str = "format 3";
@@ -22,8 +22,8 @@ impl FileRecord {
         self.0.insert((name.to_string(), checksum(bytes)));
     }
 
-    /// Reads a record. Lines that cannot be read are skipped, and so is a list whose format is
-    /// later than ours.
+    /// Parses a manifest. Malformed lines are skipped, and so is a whole manifest whose format is
+    /// newer than ours.
     pub fn parse(text: &str) -> FileRecord {
         let first = text.lines().next().unwrap_or_default();
         if first.starts_with(FORMAT) && ![FORMAT_NOW, FORMAT_BEFORE].contains(&first) {
@@ -35,7 +35,7 @@ impl FileRecord {
         FileRecord(entries.collect())
     }
 
-    /// Writes a record.
+    /// Serializes the manifest in the current format.
     pub fn print(&self) -> String {
         let lines: String = self
             .0
@@ -45,30 +45,31 @@ impl FileRecord {
         format!("{FORMAT_NOW}\n{lines}")
     }
 
-    /// Whether Synod wrote this file with these bytes.
+    /// Returns whether Synod wrote this file with these bytes.
     pub fn holds(&self, name: &str, bytes: &[u8]) -> bool {
         let is_known = |checksum| self.0.contains(&(name.to_string(), checksum));
         is_known(checksum(bytes)) || is_known(sha256(bytes))
     }
 
-    /// Whether Synod wrote a file with this name.
+    /// Returns whether Synod wrote a file with this name.
     pub fn has(&self, name: &str) -> bool {
+        // The empty checksum sorts before all entries with this name.
         let from = (name.to_string(), String::new());
         let next = self.0.range(from..).next();
         next.is_some_and(|(known, _)| known == name)
     }
 
-    /// The names.
+    /// Returns the names of all files.
     pub fn names(&self) -> BTreeSet<&str> {
         self.0.iter().map(|(name, _)| name.as_str()).collect()
     }
 
-    /// The union of both records.
+    /// Returns the entries of both manifests.
     pub fn and(&self, other: &FileRecord) -> FileRecord {
         FileRecord(self.0.union(&other.0).cloned().collect())
     }
 
-    /// The record without the files whose names are also in the other one.
+    /// Returns the manifest without the files whose names are also in the other one.
     pub fn without(&self, other: &FileRecord) -> FileRecord {
         let others = other.names();
         FileRecord(
@@ -81,7 +82,7 @@ impl FileRecord {
     }
 }
 
-/// Reads the name and the checksum in a line. `None` if the name leads out of the folder.
+/// Parses the name and the checksum in a line. Returns `None` if the name leads out of the folder.
 fn entry(line: &str, is_first_format: bool) -> Option<(String, String)> {
     let (checksum, rest) = line.split_once(' ')?;
     let name = if is_first_format {
@@ -92,17 +93,18 @@ fn entry(line: &str, is_first_format: bool) -> Option<(String, String)> {
 
     let is_plain = |part: &str| !part.is_empty() && !part.starts_with('.');
     let is_inside = name.split('/').all(is_plain) && !name.contains('\\');
+    // Formats 1 and 2 have 64 hexadecimal digits of SHA-256; format 3 has `LENGTH-CRC`.
     let is_checksum = checksum.len() == 64 || checksum.contains('-');
     (is_checksum && is_inside).then(|| (name.to_string(), checksum.to_string()))
 }
 
-/// The length of some bytes and their CRC-32, such as `46593-1f0c9a3e`. It tells what somebody has
-/// edited, and nobody gains anything by forging it, so it may be one that is quick to compute.
+/// Returns the length of some bytes and their CRC-32, such as `46593-1f0c9a3e`. It only detects
+/// edits, and nobody gains anything by forging it, so it may be quick rather than secure.
 fn checksum(bytes: &[u8]) -> String {
     format!("{}-{:08x}", bytes.len(), crc32fast::hash(bytes))
 }
 
-/// The SHA-256 of some bytes, in hexadecimal.
+/// Returns the SHA-256 of some bytes, in hexadecimal.
 pub fn sha256(bytes: &[u8]) -> String {
     Sha256::digest(bytes)
         .iter()

@@ -6,7 +6,7 @@ use crate::workspace::starter::{Lesson, files};
 use std::fs;
 use std::path::Path;
 
-/// A list of the lessons, one per line.
+/// Lists the lessons, one per line.
 pub fn list(lessons: &[Lesson]) -> String {
     let width = lessons
         .iter()
@@ -65,7 +65,7 @@ pub fn write(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Failure> {
     ))
 }
 
-/// A word that one can paste into a shell.
+/// Quotes a word if necessary, so that it can be pasted into a shell.
 fn pasted(word: &str) -> String {
     let is_plain = |letter: char| letter.is_alphanumeric() || "/._-+@%:,".contains(letter);
     if word.chars().all(is_plain) {

@@ -6,7 +6,8 @@ use crate::diagnostic::counted;
 use crate::verify::session::Verdict;
 use std::time::Duration;
 
-/// The result of a search: its size and how long it took, then what it reached and how runs end.
+/// Formats the result of a search: its size and duration, then what it reached and how runs end.
+/// `elapsed` is `None` for a cached result.
 pub fn verdict(verdict: &Verdict, took: Option<Duration>, is_new_subject: bool) -> String {
     let Verdict {
         subject,
@@ -43,7 +44,7 @@ pub fn verdict(verdict: &Verdict, took: Option<Duration>, is_new_subject: bool) 
     text
 }
 
-/// The result of a search on one line.
+/// Formats the result of a search on one line.
 pub fn verdict_in_short(verdict: &Verdict, took: Option<Duration>) -> String {
     let Verdict {
         subject,

@@ -8,8 +8,8 @@ use crate::diagnostic::{Diagnostics, counted};
 use crate::site::Extras;
 use std::path::{Path, PathBuf};
 
-/// Writes a deck that tells the trace in `file`, and its pages. Follows the trace if `watches`, and
-/// opens the deck in a browser if `opens`.
+/// Writes a deck that narrates the trace in `file`, and builds its pages. Keeps rebuilding it if
+/// `should_watch`, and opens it in a browser if `should_open`.
 pub fn trace(
     options: &Options,
     file: &Path,

@@ -29,9 +29,9 @@ pub struct TraceDeck {
     trace: Option<PathBuf>,
     /// The file with the settings, which need not exist.
     pub settings: PathBuf,
-    /// The files when they were last read.
+    /// The stamps of the input files when they were last read.
     seen: Vec<Stamp>,
-    /// Why there was no deck then; empty if there was one.
+    /// The rendered errors of that attempt; empty if it produced a deck.
     pub mistakes: String,
 }
 
@@ -39,13 +39,13 @@ pub struct TraceDeck {
 type Stamp = Option<(SystemTime, u64)>;
 
 impl TraceDeck {
-    /// Prepares to follow the trace in `file`, or the one that the settings in `file` name. Without
-    /// a `folder`, the deck gets one that is called like the file.
+    /// Prepares a deck for the trace in `file`, or for the one that the settings in `file` name.
+    /// Without a `folder`, the deck gets one that is named after the file.
     pub fn new(options: &Options, file: &Path, folder: Option<PathBuf>) -> TraceDeck {
         let are_settings = file.extension().is_some_and(|ending| ending == "toml");
         let folder = folder.unwrap_or_else(|| {
             let name = name(file);
-            // A file without an ending has taken its own name.
+            // A file without an extension already occupies that name.
             PathBuf::from(if Path::new(&name).is_file() {
                 name + "-deck"
             } else {
@@ -77,7 +77,7 @@ impl TraceDeck {
         }
     }
 
-    /// The files that it reads.
+    /// Returns the paths of the settings and of the trace.
     pub fn files(&self) -> Vec<PathBuf> {
         let mut files = vec![self.settings.clone()];
         files.extend(self.trace.clone().or_else(|| {
@@ -128,8 +128,8 @@ impl TraceDeck {
         self.files().iter().map(stamp).collect()
     }
 
-    /// Writes the content of the deck. `None` if the trace or the settings have mistakes, which are
-    /// then in `diagnostics`.
+    /// Writes the content of the deck. Returns `None` if the trace or the settings have errors,
+    /// which are then in `diagnostics`.
     pub fn write(&self, diagnostics: &mut Diagnostics) -> Result<Option<Deck>, Failure> {
         let settings = self.read_settings(diagnostics)?;
         let file = match (&self.trace, &settings.trace) {
@@ -203,7 +203,7 @@ impl TraceDeck {
     }
 }
 
-/// The name of a trace: that of its file, without endings.
+/// Returns the name of a trace: that of its file without extensions, of which `.itf.json` has two.
 fn name(file: &Path) -> String {
     let stem = file.file_stem().unwrap_or_default().to_string_lossy();
     stem.strip_suffix(".itf").unwrap_or(&stem).to_string()

@@ -8,7 +8,7 @@ use crate::site::content::{TABLES, TRANSLATIONS};
 use crate::site::{self, Inputs};
 use crate::verify::Searches;
 
-/// Without this mark, Excel takes a table for text in an old encoding.
+/// The byte order mark. Without it, Excel takes a table for text in a legacy encoding.
 const MARK: char = '\u{FEFF}';
 
 /// Adds all texts without a translation into `language` to the end of its table. A spreadsheet is
@@ -65,7 +65,7 @@ pub fn translate(options: &Options, language: &str) -> Result<(), Failure> {
     )
 }
 
-/// A table with more rows, which get its encoding and its line ends.
+/// Appends rows to a table, in its encoding and with its line ends.
 fn appended(table: &[u8], rows: &str) -> Vec<u8> {
     let text = &Source::read("", table, &mut Diagnostics::new()).text;
     let line_end = if text.ends_with('\n') { "" } else { "\n" };
