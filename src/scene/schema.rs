@@ -61,10 +61,13 @@ macro_rules! scene_keys {
                 raw
             }
 
-            fn remove(&mut self, key: SceneKey) {
+            // This takes `self` by value because an assignment through `&mut self` would count as
+            // a use of every field, and `dead_code` would never fire.
+            fn without_key(mut self, key: SceneKey) -> RawScene {
                 match key {
                     $(SceneKey::$variant => self.$name = Default::default(),)+
                 }
+                self
             }
         }
     };
@@ -286,7 +289,7 @@ impl RawScene {
         let mut variant = self.clone();
         for key in SceneKey::ALL {
             if !key.applies_to_variants() {
-                variant.remove(*key);
+                variant = variant.without_key(*key);
             }
         }
         variant
