@@ -61,13 +61,11 @@ macro_rules! scene_keys {
                 raw
             }
 
-            // This takes `self` by value because an assignment through `&mut self` would count as
-            // a use of every field, and `dead_code` would never fire.
-            fn without_key(mut self, key: SceneKey) -> RawScene {
+            // An assignment would count as a use of the field, and `dead_code` would never fire.
+            fn without_key(self, key: SceneKey) -> RawScene {
                 match key {
-                    $(SceneKey::$variant => self.$name = Default::default(),)+
+                    $(SceneKey::$variant => RawScene { $name: Default::default(), ..self },)+
                 }
-                self
             }
         }
     };
