@@ -7,6 +7,7 @@ mod access;
 #[path = "../binary.rs"]
 mod binary;
 mod changes;
+mod code_editor;
 mod controls;
 mod dares;
 mod deck;
@@ -126,6 +127,7 @@ in_every_engine! {
     crate::talk::one_document => the_deck_is_one_document_too,
     crate::talk::from_an_archive => an_archive_opens_anywhere,
     crate::watch::follows => a_watched_page_follows_its_author,
+    crate::code_editor::highlights_diagnostics_and_completions => a_protocol_is_typed_with_help,
     crate::edit::texts => a_text_is_corrected_where_it_stands,
     crate::edit::blocks => a_text_of_several_blocks_opens_with_a_click,
     crate::edit::photos => a_large_image_is_added,
