@@ -3,16 +3,16 @@
 //! The questions and the answers are JSON. `web/edit/types.js` describes them.
 
 use crate::site::Inputs;
-use crate::workspace::edit::change::{
-    Changed, Dropped, Refusal, Rewritten, Typed, add_image, change, rewrite,
-};
 use crate::workspace::edit::claims::{Meant, Pointed, mean, readings};
+use crate::workspace::edit::fields::{Text, texts};
 use crate::workspace::edit::picture::{self, Decision};
 use crate::workspace::edit::question::{Question, put};
 use crate::workspace::edit::shortest_path::{Wanted, way};
 use crate::workspace::edit::slides::{Kept, SlideChange, keep, listed, rearrange};
 use crate::workspace::edit::story::{self, Arranged, Moment, Recorded};
-use crate::workspace::edit::texts::{Text, texts};
+use crate::workspace::edit::text::{
+    Changed, Dropped, Refusal, Rewritten, Typed, add_image, change, rewrite,
+};
 use crate::workspace::ide::code::{self, CodeRequest};
 use crate::workspace::slice;
 use crate::workspace::starter::Lesson;

@@ -6,7 +6,7 @@
 use crate::cli::arguments::Options;
 use crate::cli::{Failure, disk};
 use crate::workspace::api::FileChange;
-use crate::workspace::edit::change::Refusal;
+use crate::workspace::edit::text::Refusal;
 use serde_json::Value;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};

@@ -1,7 +1,7 @@
 //! Turns the requests of the slide editor into changes of the files of a deck.
 
-pub mod change;
 pub mod claims;
+pub mod fields;
 pub(crate) mod model_check;
 pub mod picture;
 pub mod question;
@@ -9,4 +9,4 @@ pub mod shortest_path;
 pub mod slides;
 pub mod story;
 pub mod suggest;
-pub mod texts;
+pub mod text;

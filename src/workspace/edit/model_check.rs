@@ -5,7 +5,7 @@ use crate::scene::Scene;
 use crate::site::{self, Inputs, Progress};
 use crate::verify::Searches;
 use crate::verify::session::News;
-use crate::workspace::edit::change::{Changed, Refusal, mistake};
+use crate::workspace::edit::text::{Changed, Refusal, mistake};
 use crate::workspace::slice::{SCENES, all_scenes, near, text};
 use std::ops::ControlFlow;
 

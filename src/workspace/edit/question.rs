@@ -3,9 +3,9 @@
 use crate::scene::record::linked;
 use crate::site::Inputs;
 use crate::table::strings::KeyValue;
-use crate::workspace::edit::change::{Changed, Refusal, checked, with_keys, written_at};
+use crate::workspace::edit::fields::{Spot, texts};
 use crate::workspace::edit::story::{Recorded, content, nothing, on_page, tell};
-use crate::workspace::edit::texts::{Spot, texts};
+use crate::workspace::edit::text::{Changed, Refusal, checked, with_keys, written_at};
 use crate::workspace::slice::SCENES;
 use serde::Deserialize;
 use std::collections::BTreeMap;

@@ -9,11 +9,11 @@ use crate::site::Inputs;
 use crate::story::record::phrase;
 use crate::story::sentences::sentence;
 use crate::table::strings::KeyValue;
-use crate::workspace::edit::change::{Refusal, with_keys};
 use crate::workspace::edit::claims::{Meaning, with_claim};
 use crate::workspace::edit::model_check::search;
 use crate::workspace::edit::story::{content, nothing, on_page};
 use crate::workspace::edit::suggest::{Reading, readings};
+use crate::workspace::edit::text::{Refusal, with_keys};
 use crate::workspace::slice::SCENES;
 use serde::{Deserialize, Serialize};
 

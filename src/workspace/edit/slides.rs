@@ -10,8 +10,8 @@ use crate::table::change::{Change, changed};
 use crate::table::strings::{
     CopiedTable, Edit, KeyValue, KeyedString, strings, with_copy, with_key,
 };
-use crate::workspace::edit::change::{Changed, Refusal, apply, checked, source};
 use crate::workspace::edit::story;
+use crate::workspace::edit::text::{Changed, Refusal, apply, checked, source};
 use crate::workspace::slice::{SCENES, text};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -12,7 +12,7 @@ use crate::site::content::{self, TRANSLATIONS};
 use crate::table::change::{Change, changed};
 use crate::table::strings::{Edit, KeyValue, difference, quoted, strings, with_key};
 use crate::table::translation::{self, COLUMNS};
-use crate::workspace::edit::texts::{Spot, Text, file_in, texts};
+use crate::workspace::edit::fields::{Spot, Text, file_in, texts};
 use crate::workspace::ide::diagnostics::offered;
 use crate::workspace::ide::rename::rename;
 use crate::workspace::slice::text;
