@@ -13,7 +13,8 @@ const HEADER: &str = "\
 /// Returns the declarations of all messages, and of the types that they contain.
 fn generate() -> String {
     let mut declarations = Declarations::default();
-    declarations.visit::<crate::workspace::edit::fields::Text>();
+    declarations.visit::<crate::workspace::api::Request>();
+    declarations.visit::<crate::workspace::api::Response>();
     declarations.visit::<crate::studio::api::StudioRequest>();
     declarations.visit::<crate::studio::api::StudioResponse>();
     declarations.visit::<crate::studio::api::StudioEvent>();

@@ -5,7 +5,7 @@ use crate::deck::inputs;
 use crate::suite::sized;
 use crate::watched::Watched;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
@@ -14,8 +14,20 @@ use std::path::Path;
 use synod::diagnostic::{Diagnostics, report};
 use synod::simulation::chance::Stream;
 use synod::site::{self, Inputs};
-use synod::workspace::api::{Edits, FileChange};
-use synod::workspace::edit::slides::{Kept, keep};
+use synod::workspace::Workspace;
+
+/// Returns the response of a workspace whose files are only in memory.
+pub fn respond(workspace: &mut Workspace, request: &Value) -> Value {
+    let (response, _) = workspace.handle_request(request.to_string().as_bytes(), &mut |_| Ok(()));
+    json!(response)
+}
+
+/// Returns the message of the first problem in a rejection.
+#[track_caller]
+pub fn first_problem(response: &Value) -> &str {
+    let message = response["error"]["problems"][0]["message"].as_str();
+    message.unwrap_or_else(|| panic!("not rejected: {response}"))
+}
 
 impl Watched {
     /// The response to a request with these headers and this body.
@@ -69,7 +81,7 @@ impl Watched {
 
     fn change(&self, page: &str, it: &Value, text: &str) -> Value {
         self.answer(&json!({
-            "do": "change", "page": page, "spot": it["spot"], "before": it["written"], "text": text,
+            "do": "set_text", "page": page, "spot": it["spot"], "before": it["written"], "text": text,
         }))
     }
 
@@ -264,7 +276,8 @@ fn nobody_else_can_change_a_deck() {
     let token = watched.token("1.html", &host).expect("it can be edited");
     let before = watched.files();
 
-    let undo = json!({ "do": "slide", "row": 0, "name": "A", "act": "remove" }).to_string();
+    let undo =
+        json!({ "do": "change_slide", "row": 0, "name": "A", "action": "remove" }).to_string();
     let right = format!("{host}X-Synod-Token: {token}\r\n");
     for (headers, status) in [
         (host.clone(), "403"),
@@ -312,7 +325,10 @@ fn no_text_gets_lost() {
     let table = fs::read_to_string(watched.path("slides.csv")).expect("it is there");
     watched.save("slides.csv", &table.replace("A caption", "Theirs"));
     let answer = watched.change("one.html", caption, "Mine");
-    assert_eq!(answer, json!({ "now": "Theirs" }));
+    assert_eq!(
+        answer["error"],
+        json!({ "kind": "conflict", "current": "Theirs" })
+    );
 
     // Another row above it makes no difference.
     let longer = table.replacen("A scene", "New;;;\r\nA scene", 1);
@@ -324,12 +340,15 @@ fn no_text_gets_lost() {
 
     // A mistake is not written.
     let answer = watched.write("one.html", "text", "A [link](nowhere.html)");
-    assert!(answer["mistakes"][0]["message"].is_string(), "{answer}");
+    assert!(
+        answer["error"]["problems"][0]["file"].is_string(),
+        "{answer}"
+    );
 
     // A spreadsheet program has the table open.
     watched.save(".~lock.slides.csv#", "");
     let answer = watched.write("one.html", "text", "Again");
-    let why = answer["cannot"].as_str().unwrap_or_default();
+    let why = first_problem(&answer);
     assert!(why.contains("LibreOffice"), "{answer}");
     fs::remove_file(watched.path(".~lock.slides.csv#")).expect("it is there");
     assert_eq!(
@@ -352,7 +371,7 @@ fn nothing_is_written_through_a_link_that_leads_elsewhere() {
     let before = fs::read(&shared).expect("it is there");
 
     let answer = watched.write("one.html", "text", "Elsewhere");
-    let why = answer["cannot"].as_str().unwrap_or_default();
+    let why = first_problem(&answer);
     assert!(why.contains("outside of this deck"), "{answer}");
     assert_eq!(fs::read(&shared).ok(), Some(before));
     assert!(Path::new(&own).is_symlink());
@@ -406,7 +425,7 @@ fn slides_are_moved_copied_hidden_removed_and_added() {
             String::new(),
         ),
     ] {
-        let asked = json!({ "do": "slide", "row": row, "name": name, "act": act });
+        let asked = json!({ "do": "change_slide", "row": row, "name": name, "action": act });
         let answer = watched.answer(&asked);
         assert!(answer["saved"].is_string(), "{act}: {answer}");
         let now = names();
@@ -437,8 +456,7 @@ fn a_run_becomes_the_story_of_its_slide() {
     );
 
     // The author has clicked client 2, then client 1, and has stopped twice.
-    let sentences =
-        json!([{ "at": 3000, "say": "Eve asks." }, { "at": 9000, "say": "\"Me, too!\"" }]);
+    let sentences = json!([{ "time_ms": 3000, "say": "Eve asks." }, { "time_ms": 9000, "say": "\"Me, too!\"" }]);
     for (sentences, expected) in [
         (
             sentences,
@@ -451,7 +469,8 @@ fn a_run_becomes_the_story_of_its_slide() {
         (json!([]), ["client 2 asks.", "client 1 asks."]),
     ] {
         let run = "#run=0/1a1.4000a0/9000";
-        let asked = json!({ "do": "tell", "page": "one.html", "run": run, "sentences": sentences });
+        let asked =
+            json!({ "do": "record_story", "page": "one.html", "run": run, "sentences": sentences });
         let answer = watched.answer(&asked);
         assert!(answer["saved"].is_string(), "{answer}");
         let scenes = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
@@ -470,8 +489,7 @@ fn an_image_is_added_to_its_slide() {
     let watched = Watched::of(&files());
     let before = watched.files();
     let image = "PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA5IDkiLz4=";
-    let dropped =
-        json!({ "do": "image", "page": "index.html", "name": "My photo (1).SVG", "data": image });
+    let dropped = json!({ "do": "add_image", "page": "index.html", "name": "My photo (1).SVG", "data": image });
     let answer = watched.answer(&dropped);
     assert!(answer["saved"].is_string(), "{answer}");
 
@@ -483,9 +501,13 @@ fn an_image_is_added_to_its_slide() {
     assert!(watched.files() == before, "the image goes, too");
 
     for name in ["slides.tsv", "a.sh", "png", "a./../b"] {
-        let dropped = json!({ "do": "image", "page": "index.html", "name": name, "data": image });
+        let dropped =
+            json!({ "do": "add_image", "page": "index.html", "name": name, "data": image });
         let answer = watched.answer(&dropped);
-        assert!(answer["cannot"].is_string(), "{answer}");
+        assert!(
+            first_problem(&answer).contains("this kind of file"),
+            "{answer}"
+        );
     }
     assert!(watched.files() == before);
 }
@@ -494,7 +516,7 @@ fn an_image_is_added_to_its_slide() {
 fn a_slide_brings_its_protocol_into_a_deck_that_has_none() {
     let watched = Watched::start(deck(), &[]);
     let act = json!({ "take": { "lesson": "clocks", "row": 1 } });
-    let asked = json!({ "do": "slide", "row": 0, "name": "A", "act": act });
+    let asked = json!({ "do": "change_slide", "row": 0, "name": "A", "action": act });
     let answer = watched.answer(&asked);
     assert!(answer["saved"].is_string(), "{answer}");
     assert_eq!(
@@ -512,7 +534,7 @@ fn the_sentences_of_a_story_change_places_if_they_stay_true() {
         { "say": "Client 1 *asks*.", "does": ["client 1"], "until": [] },
         { "say": "So does client 2.", "does": ["client 2"], "until": ["rest"] },
     ]);
-    let asked = json!({ "do": "arrange", "page": "one.html", "story": story });
+    let asked = json!({ "do": "set_story", "page": "one.html", "story": story });
     let answer = watched.answer(&asked);
     assert!(answer["saved"].is_string(), "{answer}");
     let scenes = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
@@ -525,8 +547,11 @@ fn the_sentences_of_a_story_change_places_if_they_stay_true() {
     assert_eq!(listed["story"][1]["happens"][0], "Client 2 asks.");
 
     let wrong = json!([{ "say": "Wrong.", "does": [], "until": ["client 1 gets ask"] }]);
-    let answer = watched.answer(&json!({ "do": "arrange", "page": "one.html", "story": wrong }));
-    assert!(answer["mistakes"][0]["message"].is_string(), "{answer}");
+    let answer = watched.answer(&json!({ "do": "set_story", "page": "one.html", "story": wrong }));
+    assert!(
+        answer["error"]["problems"][0]["file"].is_string(),
+        "{answer}"
+    );
     assert_eq!(
         fs::read_to_string(watched.path("scenes.toml")).ok(),
         Some(scenes)
@@ -538,30 +563,31 @@ fn values_that_somebody_points_at_become_a_claim() {
     let watched = Watched::of(&files());
     let readings = |run: &str, meaning: &str, values: &[(&str, &str)]| {
         let asked = json!({
-            "do": "readings", "page": "one.html", "run": run, "meaning": meaning, "values": values,
+            "do": "conditions", "page": "one.html", "run": run, "purpose": meaning, "values": values,
         });
         let answer = watched.answer(&asked);
-        let readings = answer["readings"].as_array();
+        let readings = answer["conditions"].as_array();
         readings.unwrap_or_else(|| panic!("{answer}")).clone()
     };
 
     // There is only one server, so there is only one way to say it.
     let server = [("server 1", "state")];
     assert_eq!(
-        readings("", "goal", &server)[0]["words"],
+        readings("", "goal", &server)[0]["description"],
         "server 1 has state idle"
     );
     let busy = readings("#run=0/1a1/9000", "goal", &server);
     let expected = json!([{
-        "words": "server 1 has state busy",
+        "description": "server 1 has state busy",
         "say": "server 1 has state busy",
-        "holds": "server(1).state = busy",
-        "fails": "server(1).state != busy",
+        "expression": "server(1).state = busy",
+        "negation": "server(1).state != busy",
     }]);
     assert_eq!(json!(busy[..1]), expected);
     assert_eq!(readings("", "never", &[("nobody 1", "state")]).len(), 0);
 
-    let meant = json!({ "do": "mean", "page": "one.html", "reading": busy[0], "meaning": "goal" });
+    let meant =
+        json!({ "do": "add_claim", "page": "one.html", "condition": busy[0], "purpose": "goal" });
     let answer = watched.answer(&meant);
     assert!(answer["saved"].is_string(), "{answer}");
     let protocol = fs::read_to_string(watched.path("protocols/ask.protocol"));
@@ -600,11 +626,14 @@ search every order of 1 client, 1 server
     let mut mistakes = Diagnostics::new();
     site::build(&deck, &mut |_| ControlFlow::Continue(()), &mut mistakes);
     let found = mistakes.iter().find_map(|mistake| mistake.scene.clone());
-    let kept = Kept {
-        page: "index.html".to_string(),
-        scene: found.unwrap_or_else(|| panic!("{}", report::render(&mistakes))),
-    };
-    let files = keep(&deck, &kept).expect("there is room").files;
+    let found = found.unwrap_or_else(|| panic!("{}", report::render(&mistakes)));
+    let mut workspace = Workspace::new(&[]);
+    workspace.set_inputs(deck);
+    let request = json!({ "do": "add_counterexample", "page": "index.html", "scene": found });
+    let response = respond(&mut workspace, &request);
+    assert!(response["saved"].is_string(), "{response}");
+
+    let files = &workspace.inputs().content.files;
     let text = |name: &str| String::from_utf8_lossy(&files[name]).into_owned();
     assert_eq!(
         text("slides.tsv"),
@@ -624,56 +653,171 @@ story = [
     assert_eq!(text("scenes.toml"), expected);
 }
 
-/// Whoever keeps the files elsewhere than on a disk gets the same answers.
-#[test]
-fn files_in_memory_are_edited_like_those_on_a_disk() {
+/// A workspace with the deck of [`files`].
+fn workspace() -> Workspace {
     let mut deck = Inputs::default();
     let files = files().into_iter();
-    let files = files.map(|(name, text)| (name.to_string(), text.as_bytes().to_vec()));
-    deck.content.files = files.collect();
-    let before = deck.content.files.clone();
-    let mut edits = Edits::new(&[]);
+    deck.content.files = files
+        .map(|(name, text)| (name.into(), text.into()))
+        .collect();
+    let mut workspace = Workspace::new(&[]);
+    workspace.set_inputs(deck);
+    workspace
+}
 
-    let mut ask = |deck: &mut Inputs, question: Value| {
-        let mut written = Vec::new();
-        let write = &mut |files: &[FileChange]| {
-            written.extend(
-                files
-                    .iter()
-                    .map(|file| (file.name.clone(), file.after.clone())),
+/// Returns an edit of any kind. It may well be impossible, or break the deck.
+fn random_edit(workspace: &mut Workspace, chance: &mut Stream) -> Value {
+    let mut pick = |n: usize| chance.below(n as u32) as usize;
+    let mut request = match pick(4) {
+        0 => drawing(3 * pick(3)),
+        1 => {
+            let slides = respond(workspace, &json!({ "do": "slides" }))["slides"].clone();
+            let count = slides.as_array().map_or(0, Vec::len);
+            let slide = &slides[pick(count)];
+            let (to, hide) = (
+                json!({ "move": pick(count) }),
+                json!({ "hide": pick(2) == 0 }),
             );
-            Ok(())
-        };
-        let (answer, _) = edits.answer(write, deck, question.to_string().as_bytes());
-        for (name, bytes) in written {
-            deck.content
-                .files
-                .insert(name, bytes.expect("nothing is removed"));
+            let action = [json!("copy"), json!("add"), json!("remove"), to, hide][pick(5)].clone();
+            json!({
+                "do": "change_slide", "row": slide["row"], "name": slide["name"], "action": action,
+            })
         }
-        answer
+        2 => {
+            let page = ["index.html", "one.html", "de/index.html"][pick(3)];
+            let texts = respond(workspace, &json!({ "do": "texts", "page": page }));
+            let texts = texts["texts"].as_array().expect("the deck has no errors");
+            let field = &texts[pick(texts.len())];
+            let words = ["a", "\"", "'", ";", "\n", "é", "**b**", "[x](y.html)", "$"];
+            let text: String = (0..1 + pick(3)).map(|_| words[pick(words.len())]).collect();
+            return json!({
+                "do": "set_text", "page": page,
+                "spot": field["spot"], "before": field["written"], "text": text,
+            });
+        }
+        _ => {
+            let mut requests = writing_requests();
+            requests.swap_remove(pick(requests.len()))
+        }
     };
+    request["page"] = "one.html".into();
+    request
+}
 
-    let texts = ask(&mut deck, json!({ "do": "texts", "page": "one.html" }));
+#[test]
+fn undoing_any_edits_restores_every_byte_and_redoing_restores_the_edits() {
+    let mut saved_kinds = BTreeSet::new();
+    for seed in 1..=sized(12, 200) as u32 {
+        let mut chance = Stream::new([seed, 0x9e37_79b9, seed.wrapping_mul(0x85eb_ca6b), 7]);
+        let mut workspace = workspace();
+        let files = |workspace: &Workspace| workspace.inputs().content.files.clone();
+
+        // `versions[current]` is the deck; those after it can be redone.
+        let (mut versions, mut current) = (vec![files(&workspace)], 0);
+        for _ in 0..25 {
+            let request = match chance.below(8) {
+                0 => json!({ "do": "undo" }),
+                1 => json!({ "do": "redo" }),
+                _ => random_edit(&mut workspace, &mut chance),
+            };
+            let response = respond(&mut workspace, &request);
+            match response["type"].as_str() {
+                Some("undo") => current -= 1,
+                Some("redo") => current += 1,
+                Some("saved") if files(&workspace) != versions[current] => {
+                    current += 1;
+                    versions.truncate(current);
+                    versions.push(files(&workspace));
+                    saved_kinds.insert(request["do"].to_string());
+                }
+                _ => {}
+            }
+            let is_expected = files(&workspace) == versions[current];
+            assert!(is_expected, "seed {seed}: {request}: {response}");
+        }
+
+        let undos = (0..current).rev().map(|version| ("undo", version));
+        let redos = (1..versions.len()).map(|version| ("redo", version));
+        for (name, version) in undos.chain(redos) {
+            let response = respond(&mut workspace, &json!({ "do": name }));
+            let is_expected = files(&workspace) == versions[version];
+            assert!(is_expected, "seed {seed}: {name} to {version}: {response}");
+        }
+        let response = respond(&mut workspace, &json!({ "do": "redo" }));
+        assert_eq!(first_problem(&response), "there is nothing to redo");
+    }
+    assert!(saved_kinds.len() >= 8, "only {saved_kinds:?} were saved");
+}
+
+#[test]
+fn a_problem_names_its_file_its_line_and_its_slide() {
+    let mut workspace = workspace();
+    let texts = respond(
+        &mut workspace,
+        &json!({ "do": "texts", "page": "one.html" }),
+    );
+    let caption = &texts["texts"][3];
+    let (file, code) = files()[3];
+    let story = json!([{ "say": "A.", "does": ["clint 1"], "until": [] }]);
+    for (request, file, line, word) in [
+        (
+            json!({
+                "do": "set_text", "page": "one.html", "spot": caption["spot"],
+                "before": caption["written"], "text": "A [link](nowhere.html)",
+            }),
+            "slides.csv",
+            3,
+            None,
+        ),
+        (
+            json!({ "do": "set_story", "page": "one.html", "story": story }),
+            "scenes.toml",
+            6,
+            None,
+        ),
+        (
+            json!({
+                "do": "save_file", "file": file, "before": code,
+                "text": code.replace("to servers", "to servrs"),
+            }),
+            file,
+            3,
+            Some("servers"),
+        ),
+    ] {
+        let response = respond(&mut workspace, &request);
+        let problem = &response["error"]["problems"][0];
+        assert_eq!(problem["file"], file, "{response}");
+        assert_eq!(problem["line"], line, "{response}");
+        let slide = json!({ "page": "one.html", "name": "A scene" });
+        assert_eq!(problem["slide"], slide, "{response}");
+        assert!(problem["remedy"].is_string(), "{response}");
+        if let Some(word) = word {
+            assert_eq!(problem["replacement"]["candidates"], json!([word]));
+        }
+    }
+}
+
+/// Scripts outside of this project edit a watched deck with these.
+#[test]
+fn texts_and_slides_can_be_changed_under_the_earlier_names_of_their_requests() {
+    let mut workspace = workspace();
+    let texts = respond(
+        &mut workspace,
+        &json!({ "do": "texts", "page": "one.html" }),
+    );
     let title = &texts["texts"][0];
-    let change = json!({
-        "do": "change", "page": "one.html",
-        "spot": title["spot"], "before": title["written"], "text": "Another",
-    });
-    let saved = ask(&mut deck, change);
-    assert!(
-        saved["saved"]
-            .as_str()
-            .is_some_and(|place| place.starts_with("slides.csv")),
-        "{saved}"
-    );
-    let table = String::from_utf8_lossy(&deck.content.files["slides.csv"]).into_owned();
-    assert!(
-        table.contains("\r\nAnother;A caption;one;Wait.\r\n"),
-        "{table}"
-    );
-
-    ask(&mut deck, json!({ "do": "undo" }));
-    assert_eq!(deck.content.files, before);
+    assert_eq!(title["called"], "title");
+    for request in [
+        json!({
+            "do": "change", "page": "one.html",
+            "spot": title["spot"], "before": title["written"], "text": "Another",
+        }),
+        json!({ "do": "slide", "row": 1, "name": "Another", "act": { "hide": true } }),
+    ] {
+        let response = respond(&mut workspace, &request);
+        assert!(response["saved"].is_string(), "{response}");
+    }
 }
 
 #[test]
@@ -682,18 +826,18 @@ fn a_moment_becomes_a_question_an_opening_or_a_way() {
     let scenes = || fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
     let ask = |answer: &str, run: &str, when: &str| {
         watched.answer(&json!({
-            "do": "question", "page": "one.html", "run": run, "question": "What does it do?",
+            "do": "set_question", "page": "one.html", "run": run, "question": "What does it do?",
             "answers": ["It sleeps", answer], "right": 1, "when": when,
         }))
     };
 
     // Synod finds out which value the answer names.
     let asked = json!({
-        "do": "readings", "page": "one.html", "run": "#beat=1", "meaning": "answer", "values": [],
+        "do": "conditions", "page": "one.html", "run": "#beat=1", "purpose": "answer", "values": [],
         "answer": "It is busy",
     });
     let readings = watched.answer(&asked);
-    let when = readings["readings"][0]["holds"].as_str();
+    let when = readings["conditions"][0]["expression"].as_str();
     assert_eq!(when, Some("server(1).state = busy"), "{readings}");
 
     let answer = ask("It is busy", "#beat=1", "server(1).state = busy");
@@ -717,30 +861,38 @@ fn a_moment_becomes_a_question_an_opening_or_a_way() {
     // An answer that is not right is not written.
     let before = scenes();
     let answer = ask("It is idle", "#beat=1", "server(1).state = idle");
-    assert!(answer["mistakes"].is_array(), "{answer}");
+    assert!(
+        answer["error"]["problems"][0]["file"].is_string(),
+        "{answer}"
+    );
     assert_eq!(scenes(), before);
 
-    let moment = json!({ "do": "begin", "page": "one.html", "run": "#run=0/0a0/9000" });
+    let moment = json!({ "do": "set_start", "page": "one.html", "run": "#run=0/0a0/9000" });
     let answer = watched.answer(&moment);
     assert!(answer["saved"].is_string(), "{answer}");
     assert!(scenes().contains("start = [\"client 1\"]"), "{}", scenes());
     watched.answer(&json!({ "do": "undo" }));
 
     // What does happen is not claimed never to happen.
-    let reading = &readings["readings"][0];
-    let never = json!({ "do": "mean", "page": "one.html", "reading": reading, "meaning": "never" });
+    let reading = &readings["conditions"][0];
+    let never =
+        json!({ "do": "add_claim", "page": "one.html", "condition": reading, "purpose": "never" });
     let answer = watched.answer(&never);
-    assert!(answer["mistakes"][0]["message"].is_string(), "{answer}");
+    assert!(
+        answer["error"]["problems"][0]["file"].is_string(),
+        "{answer}"
+    );
 
-    let way = watched.answer(&json!({ "do": "way", "page": "one.html", "reading": reading }));
-    let moves = way["way"].as_array().expect("there is one").iter();
+    let way =
+        watched.answer(&json!({ "do": "shortest_path", "page": "one.html", "condition": reading }));
+    let moves = way["steps"].as_array().expect("there is one").iter();
     let moves: Vec<&Value> = moves.filter(|it| it["is_move"] == true).collect();
     assert_eq!(moves.len(), 1, "{way}");
 
     // Readers see this run on a new slide, because this one has a story and a question.
     let before = scenes();
     let shown = json!({
-        "do": "mean", "page": "one.html", "reading": reading, "meaning": "goal", "is_shown": true,
+        "do": "add_claim", "page": "one.html", "condition": reading, "purpose": "goal", "show_run": true,
     });
     let answer = watched.answer(&shown);
     let place = answer["saved"].as_str().unwrap_or_default();
@@ -772,15 +924,15 @@ fn a_claim_about_any_actors_names_them() {
     ]);
     let values = ["lamp 1", "lamp 2"].map(|lamp| [(lamp, "light"), (lamp, "power")]);
     let asked = json!({
-        "do": "readings", "page": "index.html", "run": "#run=0/0a0/900", "meaning": "goal",
+        "do": "conditions", "page": "index.html", "run": "#run=0/0a0/900", "purpose": "goal",
         "values": values.concat(),
     });
-    let reading = &watched.answer(&asked)["readings"][0];
+    let reading = &watched.answer(&asked)["conditions"][0];
     let words = "a lamp has light lit and power 5, and another lamp has light out and power 0";
-    assert_eq!(reading["words"], words);
+    assert_eq!(reading["description"], words);
 
     let meant =
-        json!({ "do": "mean", "page": "index.html", "reading": reading, "meaning": "goal" });
+        json!({ "do": "add_claim", "page": "index.html", "condition": reading, "purpose": "goal" });
     let answer = watched.answer(&meant);
     assert!(answer["saved"].is_string(), "{answer}");
     let protocol = fs::read_to_string(watched.path("protocols/lamps.protocol"));
@@ -819,23 +971,23 @@ fn writing_requests() -> Vec<Value> {
     let run = "#run=0/0a1/9000";
     let scene = "[scene.kept]\nprotocol = \"ask\"\ncast = { client = 1, server = 1 }\n";
     let reading = json!({
-        "words": "it is busy", "say": "it is busy",
-        "holds": "server(1).state = busy", "fails": "server(1).state != busy",
+        "description": "it is busy", "say": "it is busy",
+        "expression": "server(1).state = busy", "negation": "server(1).state != busy",
     });
     let story = json!([{ "say": "One.", "does": ["client 2"], "until": [] }]);
-    let slide = |act| json!({ "do": "slide", "row": 1, "name": "A scene", "act": act });
+    let slide = |act| json!({ "do": "change_slide", "row": 1, "name": "A scene", "action": act });
     let (file, code) = ("protocols/ask.protocol", files()[3].1);
     vec![
-        json!({ "do": "keep", "scene": scene }),
-        json!({ "do": "tell", "run": run }),
-        json!({ "do": "begin", "run": run }),
-        json!({ "do": "arrange", "story": story }),
-        json!({ "do": "mean", "reading": reading, "meaning": "goal", "is_shown": true }),
-        json!({ "do": "decide", "role": "", "keys": ["faults"], "value": ["kill"] }),
-        json!({ "do": "decide", "role": "client", "keys": ["shape"], "value": "disc" }),
-        json!({ "do": "save", "file": file, "before": code, "text": format!("# A\n{code}") }),
+        json!({ "do": "add_counterexample", "scene": scene }),
+        json!({ "do": "record_story", "run": run }),
+        json!({ "do": "set_start", "run": run }),
+        json!({ "do": "set_story", "story": story }),
+        json!({ "do": "add_claim", "condition": reading, "purpose": "goal", "show_run": true }),
+        json!({ "do": "set_key", "role": null, "keys": ["faults"], "value": ["kill"] }),
+        json!({ "do": "set_key", "role": "client", "keys": ["shape"], "value": "disc" }),
+        json!({ "do": "save_file", "file": file, "before": code, "text": format!("# A\n{code}") }),
         json!({
-            "do": "question", "run": run, "question": "Why?", "answers": ["A", "B"], "right": 1,
+            "do": "set_question", "run": run, "question": "Why?", "answers": ["A", "B"], "right": 1,
             "when": "",
         }),
         slide(json!("copy")),
@@ -852,7 +1004,7 @@ fn drawing(size: usize) -> Value {
     // The opening tag, spaces and the closing tag each have a multiple of three bytes.
     let start = "PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA5IDkiICA+";
     let data = format!("{start}{}PC9zdmc+", "ICAg".repeat(size / 3));
-    json!({ "do": "image", "page": "index.html", "name": "a.svg", "data": data })
+    json!({ "do": "add_image", "page": "index.html", "name": "a.svg", "data": data })
 }
 
 #[test]
@@ -881,7 +1033,7 @@ fn an_image_that_a_build_could_not_read_is_refused() {
     let watched = Watched::of(&files());
     let before = watched.files();
     let answer = watched.answer(&drawing(17 << 20));
-    let why = answer["cannot"].as_str().unwrap_or_default();
+    let why = first_problem(&answer);
     assert!(why.contains("larger than 16 MB"), "{why}");
     assert!(watched.files() == before);
 }

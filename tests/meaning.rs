@@ -16,7 +16,7 @@ use synod::scene::verdict::decides;
 use synod::simulation::chance::Stream;
 use synod::simulation::claims::holds_in;
 use synod::simulation::world::World;
-use synod::workspace::edit::claims::{Meaning, read};
+use synod::workspace::edit::claims::{ConditionPurpose, suggest_for_values};
 
 /// The number of moments in which conditions are compared, of each kind.
 const MOMENTS: usize = 100;
@@ -66,10 +66,10 @@ fn offered(
     play: &Play,
     moments: &[World],
     claim: &Claim,
-    meaning: Meaning,
+    meaning: ConditionPurpose,
 ) -> Option<Option<usize>> {
     let rules = play.rules();
-    let is = !matches!(meaning, Meaning::Never);
+    let is = !matches!(meaning, ConditionPurpose::Never);
     let truths = |claim: &Claim| -> Vec<Option<bool>> {
         let all = moments.iter();
         all.map(|world| holds_in(rules, &claim.condition, world).ok())
@@ -77,12 +77,12 @@ fn offered(
     };
     let wanted = truths(claim);
     let moment = &moments[wanted.iter().position(|it| *it == Some(is))?];
-    let readings = read(play, moment, meaning, &decides(rules, claim, moment));
+    let readings = suggest_for_values(play, moment, meaning, &decides(rules, claim, moment));
 
     let place = Source::new("", "").place(0..0);
     let texts = readings
         .iter()
-        .flat_map(|it| [&it.holds, &it.fails])
+        .flat_map(|it| [&it.expression, &it.negation])
         .map(|text| (text.as_str(), place.clone()));
     let claims = conditions(rules.program, &texts.collect::<Vec<_>>());
     let claims = claims.expect("the language has whatever is offered");
@@ -99,15 +99,15 @@ fn offered(
 }
 
 /// The claims of a scene and the answers to its question, each with its kind and its text.
-fn written(play: &Play) -> Vec<(&'static str, String, Claim, Meaning)> {
+fn written(play: &Play) -> Vec<(&'static str, String, Claim, ConditionPurpose)> {
     let mut written = Vec::new();
     for claim in &play.program.claims {
         let text = play.whole.source.text[claim.condition.range.clone()].to_string();
         match claim.kind {
             ClaimKind::Invariant => {
-                written.push(("invariant", text, claim.clone(), Meaning::Never));
+                written.push(("invariant", text, claim.clone(), ConditionPurpose::Never));
             }
-            ClaimKind::Goal => written.push(("goal", text, claim.clone(), Meaning::Goal)),
+            ClaimKind::Goal => written.push(("goal", text, claim.clone(), ConditionPurpose::Goal)),
             _ => {}
         }
     }
@@ -121,7 +121,7 @@ fn written(play: &Play) -> Vec<(&'static str, String, Claim, Meaning)> {
                 ..claim.clone()
             };
             let text = format!("{} {}", play.place.range.start, answer.say.value);
-            written.push(("answer", text, claim, Meaning::Answer));
+            written.push(("answer", text, claim, ConditionPurpose::Answer));
         }
     }
     written

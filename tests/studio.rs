@@ -70,7 +70,7 @@ fn a_lesson_is_made_without_a_disk() {
     let (texts, _) = edit(&mut studio, &json!({ "do": "texts", "page": "index.html" }));
     let title = &texts["texts"][0];
     let change = json!({
-        "do": "change", "page": "index.html",
+        "do": "set_text", "page": "index.html",
         "spot": title["spot"], "before": title["written"], "text": "Mine",
     });
     let (saved, changed) = edit(&mut studio, &change);
@@ -186,7 +186,7 @@ fn a_broken_claim_is_told_with_its_run() {
     );
 
     // It can become a slide.
-    let keep = json!({ "do": "keep", "page": "lock.html", "scene": status["scene"] });
+    let keep = json!({ "do": "add_counterexample", "page": "lock.html", "scene": status["scene"] });
     let (_, changed) = edit(&mut studio, &keep);
     let scenes = String::from_utf8_lossy(&changed["content/scenes.toml"]);
     assert!(scenes.contains("[scene.kept]"), "{scenes}");
@@ -196,7 +196,7 @@ fn a_broken_claim_is_told_with_its_run() {
 fn what_somebody_has_played_becomes_a_story() {
     let (mut studio, _) = begun();
     let question = json!({
-        "do": "tell", "page": "lock.html", "run": "#run=0/1a1/9000", "sentences": [],
+        "do": "record_story", "page": "lock.html", "run": "#run=0/1a1/9000", "sentences": [],
     });
     let (told, files) = edit(&mut studio, &question);
     assert!(told["saved"].is_string(), "{told}");

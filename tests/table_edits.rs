@@ -2,12 +2,13 @@
 
 use crate::command::{said, synod};
 use crate::deck::{build, built, page};
+use crate::edit::{first_problem, respond};
 use crate::spreadsheets::{packed, row, saved_as, workbook};
 use serde_json::{Value, json};
 use std::fs;
 use std::io::{Cursor, Read};
 use synod::site::Inputs;
-use synod::workspace::api::{Edits, FileChange};
+use synod::workspace::Workspace;
 use tempfile::TempDir;
 use zip::ZipArchive;
 
@@ -17,18 +18,11 @@ const TABLE: &str = "xl/tables/1.xml";
 
 /// Sends a request from the editor, applies its changes to the deck, and returns the response.
 fn request(deck: &mut Inputs, request: &Value) -> Value {
-    let before = deck.clone();
-    let mut write = |files: &[FileChange]| {
-        for file in files {
-            let bytes = file.after.clone().expect("no file is removed");
-            deck.content.files.insert(file.name.clone(), bytes);
-        }
-        Ok(())
-    };
-    let request = request.to_string();
-    Edits::new(&[])
-        .answer(&mut write, &before, request.as_bytes())
-        .0
+    let mut workspace = Workspace::new(&[]);
+    workspace.set_inputs(deck.clone());
+    let response = respond(&mut workspace, request);
+    deck.content = workspace.inputs().content.clone();
+    response
 }
 
 /// Returns the editor's entry for the caption of a page.
@@ -47,7 +41,7 @@ fn caption(deck: &mut Inputs, page: &str) -> Value {
 fn write_caption(deck: &mut Inputs, page: &str, text: &str) -> Value {
     let old = caption(deck, page);
     let change = json!({
-        "do": "change", "page": page, "spot": old["spot"], "before": old["written"], "text": text,
+        "do": "set_text", "page": page, "spot": old["spot"], "before": old["written"], "text": text,
     });
     request(deck, &change)
 }
@@ -57,7 +51,7 @@ fn change_slide(deck: &mut Inputs, row: usize, act: &Value) {
     let name = request(deck, &json!({ "do": "slides" }))["slides"][row]["name"].clone();
     let answer = request(
         deck,
-        &json!({ "do": "slide", "row": row, "name": name, "act": act }),
+        &json!({ "do": "change_slide", "row": row, "name": name, "action": act }),
     );
     assert!(answer["saved"].is_string(), "{answer}");
 }
@@ -189,7 +183,7 @@ fn a_text_that_excel_cannot_hold_is_refused() {
         ("a".repeat(32_766) + "😀", "32,768 characters"),
     ] {
         let answer = write_caption(&mut deck, "index.html", &text);
-        assert!(answer["cannot"].to_string().contains(expected), "{answer}");
+        assert!(first_problem(&answer).contains(expected), "{answer}");
     }
     assert!(write_caption(&mut deck, "index.html", &"a".repeat(32_767))["saved"].is_string());
 }
@@ -324,10 +318,7 @@ fn a_formula_that_hides_a_slide_keeps_its_result() {
     let exam = row(3, &["Exam", "Text", "=<f>IF(B2=\"Text\",1,0)</f><v>1</v>"]);
     let mut deck = with_columns(&["hidden"], &(row(2, &["One", "Text"]) + &exam));
     let answer = write_caption(&mut deck, "index.html", "Another text");
-    assert!(
-        answer["cannot"].to_string().contains("formula in C3"),
-        "{answer}"
-    );
+    assert!(first_problem(&answer).contains("formula in C3"), "{answer}");
 }
 
 #[test]

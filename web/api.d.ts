@@ -2,6 +2,292 @@
 //     UPDATE_EXPECT=1 cargo test --release --lib script_types
 
 /**
+ * A request to add a claim to the end of the protocol on a page.
+ */
+export type AddClaimRequest = {
+/**
+ * The path of the page.
+ */
+page: string,
+/**
+ * The condition that the claim is about.
+ */
+condition: Condition,
+/**
+ * What is claimed about it.
+ */
+purpose: ConditionPurpose,
+/**
+ * Whether readers see a shortest run to it: on a new slide, if this one already has a run.
+ */
+show_run: boolean, };
+
+/**
+ * A request to add a slide that shows how a claim breaks.
+ */
+export type AddCounterexampleRequest = {
+/**
+ * The page after which the slide is inserted. If it has no slide, the new one comes last.
+ */
+page: string,
+/**
+ * The scene that came with the error, in TOML. It is named after the claim.
+ */
+scene: string, };
+
+/**
+ * A request to add an image to the end of a slide's text.
+ */
+export type AddImageRequest = {
+/**
+ * The path of the page.
+ */
+page: string,
+/**
+ * The name of the file on the author's machine.
+ */
+name: string,
+/**
+ * Its contents, in Base64.
+ */
+data: string, };
+
+/**
+ * A role in the cast of a scene.
+ */
+export type CastRole = {
+/**
+ * Its name in the protocol.
+ */
+name: string,
+/**
+ * The name that readers see.
+ */
+label: string,
+/**
+ * The number of its actors.
+ */
+count: number,
+/**
+ * Its colour, if `deck.toml` sets one.
+ */
+colour: string | null,
+/**
+ * Its shape, if `deck.toml` sets one.
+ */
+shape: string | null, };
+
+/**
+ * A request to change the list of slides.
+ */
+export type ChangeSlideRequest = {
+/**
+ * The row of the slide.
+ */
+row: number,
+/**
+ * Its name in the list, which shows that the row still holds the same slide.
+ */
+name: string,
+/**
+ * What to do with it.
+ */
+action: SlideAction, };
+
+/**
+ * A change of the text, in the form that CodeMirror applies.
+ */
+export type CodeChange = {
+/**
+ * The start of the text to replace.
+ */
+from: number,
+/**
+ * Its end.
+ */
+to: number,
+/**
+ * The replacement.
+ */
+insert: string, };
+
+/**
+ * Something that can be written at the cursor.
+ */
+export type CodeCompletion = {
+/**
+ * Its entry in the list.
+ */
+label: string,
+/**
+ * Its kind, such as `register`; may be empty.
+ */
+detail: string,
+/**
+ * The change that writes it.
+ */
+change: CodeChange, };
+
+/**
+ * An error or a warning.
+ */
+export type CodeDiagnostic = {
+/**
+ * The start of the text to underline.
+ */
+from: number,
+/**
+ * Its end.
+ */
+to: number,
+/**
+ * Whether it stops the build.
+ */
+severity: CodeSeverity,
+/**
+ * The message with its help.
+ */
+message: string,
+/**
+ * Alternative changes, each of which fixes it.
+ */
+fixes: Array<CodeChange>, };
+
+/**
+ * A coloured range.
+ */
+export type CodeHighlight = {
+/**
+ * Its start.
+ */
+from: number,
+/**
+ * Its end.
+ */
+to: number,
+/**
+ * The CSS class that colours it.
+ */
+class: string, };
+
+/**
+ * The information that the code editor can request.
+ */
+export type CodeQuery = "highlights" | { "completions": number } | "diagnostics";
+
+/**
+ * A request from the code editor.
+ */
+export type CodeRequest = {
+/**
+ * The name of the file in the deck.
+ */
+file: string,
+/**
+ * Its text in the editor.
+ */
+text: string,
+/**
+ * The information that the editor needs.
+ */
+query: CodeQuery, };
+
+/**
+ * The response to the query of the same name.
+ */
+export type CodeResponse = { "highlights": Array<CodeHighlight> } | { "completions": Array<CodeCompletion> } | { "diagnostics": Array<CodeDiagnostic> };
+
+/**
+ * Whether a diagnostic stops the build.
+ */
+export type CodeSeverity = "error" | "warning";
+
+/**
+ * A condition in the protocol language, with its description.
+ */
+export type Condition = {
+/**
+ * Its meaning in plain English.
+ */
+description: string,
+/**
+ * The same for the `say` line of a claim, in which `{a}` names a bound actor.
+ */
+say: string,
+/**
+ * Its source code.
+ */
+expression: string,
+/**
+ * The source code of its negation.
+ */
+negation: string, };
+
+/**
+ * The ways in which an author can use a condition.
+ */
+export type ConditionPurpose = "never" | "possible" | "goal" | "answer";
+
+/**
+ * A text that could not be saved.
+ */
+export type Draft = {
+/**
+ * Identifies it in a request to discard it.
+ */
+id: number,
+/**
+ * Where it was to be saved.
+ */
+target: DraftTarget,
+/**
+ * The saved text from which its author started.
+ */
+before: string,
+/**
+ * The text that was typed.
+ */
+text: string,
+/**
+ * Why the last attempt to save it failed.
+ */
+error: EditError, };
+
+/**
+ * The field or the file that a draft is for.
+ */
+export type DraftTarget = { "kind": "field",
+/**
+ * The path of the page.
+ */
+page: string,
+/**
+ * The name of its slide, which identifies the slide after it has moved to another page.
+ */
+slide: string | null,
+/**
+ * The location of the field.
+ */
+location: TextLocation, } | { "kind": "file",
+/**
+ * Its path within the deck.
+ */
+file: string, };
+
+/**
+ * The reason why a request has failed. The deck is unchanged.
+ */
+export type EditError = { "kind": "conflict",
+/**
+ * Their version.
+ */
+current: string, } | { "kind": "rejected",
+/**
+ * The reasons; at least one.
+ */
+problems: Array<Problem>, };
+
+/**
  * The errors of a build as text, for display on a page.
  */
 export type ErrorReport = {
@@ -18,6 +304,70 @@ scene: string | null, };
  * The forms in which readers can get a deck.
  */
 export type ExportFormat = "zip" | "single";
+
+/**
+ * A text field together with its draft.
+ */
+export type FieldWithDraft = {
+/**
+ * The text that could not be saved in it.
+ */
+draft: Draft | null,
+/**
+ * Where it is stored.
+ */
+spot: TextLocation,
+/**
+ * The part of the editor that lists it.
+ */
+group: Group,
+/**
+ * Its label in that list.
+ */
+called: string,
+/**
+ * The text as the author types it.
+ */
+written: string,
+/**
+ * The pieces of HTML in which pages show it. A part in braces stands for any value.
+ */
+rendered: Array<string>,
+/**
+ * If it is the sentence of a beat, the number of that beat, from 1.
+ */
+beat: number | null, };
+
+/**
+ * A request for a shortest run in the scene on a page.
+ */
+export type FindPathRequest = {
+/**
+ * The path of the page.
+ */
+page: string,
+/**
+ * The condition that holds at the end of the run.
+ */
+condition: Condition, };
+
+/**
+ * The part of the editor in which a column, a scene key or another text appears.
+ */
+export type Group = "slide" | "story" | "picture" | "protocol" | "deck";
+
+/**
+ * Describes the edits that undo and redo would affect next.
+ */
+export type HistoryStatus = {
+/**
+ * The label of the edit that can be undone.
+ */
+undo: string | null,
+/**
+ * The label of the edit that can be redone.
+ */
+redo: string | null, };
 
 /**
  * A request from the welcome page.
@@ -40,6 +390,23 @@ own: Array<LessonSummary>,
  * The built-in lessons.
  */
 lessons: Array<LessonSummary>, };
+
+/**
+ * A lesson from which slides can be copied.
+ */
+export type LessonSlides = {
+/**
+ * Its name in requests.
+ */
+name: string,
+/**
+ * The title of its deck.
+ */
+title: string,
+/**
+ * Its slides.
+ */
+slides: Array<SlideSummary>, };
 
 /**
  * A lesson in a list from which authors choose.
@@ -76,6 +443,188 @@ scene: string | null,
 warnings: string, };
 
 /**
+ * A step of a run.
+ */
+export type PathStep = {
+/**
+ * Describes what happens.
+ */
+say: string,
+/**
+ * Whether readers cause it.
+ */
+is_move: boolean,
+/**
+ * A stronger condition that rules this move out, if there is one.
+ */
+without: Condition | null, };
+
+/**
+ * The current settings of a picture, and the values to choose from.
+ */
+export type PictureSettings = {
+/**
+ * The cast.
+ */
+roles: Array<CastRole>,
+/**
+ * All faults, and whether readers may cause them.
+ */
+faults: Array<Toggle>,
+/**
+ * All labelled lines of the protocol, and whether readers may strike them out.
+ */
+switches: Array<Toggle>,
+/**
+ * The colours that a role can have.
+ */
+colours: Array<string>,
+/**
+ * The shapes that a role can have.
+ */
+shapes: Array<string>, };
+
+/**
+ * One reason for rejecting a request. Only errors in the deck have a file.
+ */
+export type Problem = {
+/**
+ * The problem, in one sentence.
+ */
+message: string,
+/**
+ * How to fix it.
+ */
+remedy: string | null,
+/**
+ * The path of the file within the deck.
+ */
+file: string | null,
+/**
+ * The line in that file, or the row of a spreadsheet, from 1.
+ */
+line: number | null,
+/**
+ * The slide concerned.
+ */
+slide: SlideLink | null,
+/**
+ * A fix that takes one click.
+ */
+replacement: Replacement | null, };
+
+/**
+ * A request to turn a run into the story of its slide.
+ */
+export type RecordStoryRequest = {
+/**
+ * The path of the page.
+ */
+page: string,
+/**
+ * The fragment of its URL, which holds the run.
+ */
+run: string,
+/**
+ * The author's sentences. Present if the run was recorded without the old story; if there are
+ * none, the protocol narrates the run.
+ */
+sentences?: Array<RecordedSentence>, };
+
+/**
+ * A sentence that an author typed while the run was paused.
+ */
+export type RecordedSentence = {
+/**
+ * The time of the pause within the run.
+ */
+time_ms: number,
+/**
+ * The number of clicks before it. By default, all clicks up to that time.
+ */
+n_clicks?: number,
+/**
+ * The sentence, in Markdown.
+ */
+say: string, };
+
+/**
+ * A wrong word, and the words that could replace it.
+ */
+export type Replacement = {
+/**
+ * The word as it was typed.
+ */
+word: string,
+/**
+ * The candidates; at least one.
+ */
+candidates: Array<string>, };
+
+/**
+ * A request from the editor. A `page` is a path such as `intro.html` or `de/intro.html`.
+ */
+export type Request = { "do": "texts", page: string, } | { "do": "slides" } | { "do": "file", file: string, } | { "do": "code" } & CodeRequest | { "do": "conditions" } & SuggestConditionsRequest | { "do": "shortest_path" } & FindPathRequest | { "do": "picture", page: string, } | { "do": "story", page: string, } | { "do": "drafts" } | { "do": "set_text" } & SetTextRequest | { "do": "save_file" } & SaveFileRequest | { "do": "add_image" } & AddImageRequest | { "do": "change_slide" } & ChangeSlideRequest | { "do": "add_counterexample" } & AddCounterexampleRequest | { "do": "add_claim" } & AddClaimRequest | { "do": "set_question" } & SetQuestionRequest | { "do": "set_start" } & SetStartRequest | { "do": "set_key" } & SetKeyRequest | { "do": "set_story" } & SetStoryRequest | { "do": "record_story" } & RecordStoryRequest | { "do": "undo" } | { "do": "redo" } | { "do": "discard_draft", id: number, };
+
+/**
+ * The response to a request from the editor.
+ */
+export type Response = { "type": "texts", texts: Array<FieldWithDraft>, history: HistoryStatus, } | { "type": "slides", slides: Array<SlideSummary>, lessons: Array<LessonSlides>, history: HistoryStatus, } | { "type": "file",
+/**
+ * The saved text, if the file exists.
+ */
+text: string | null, draft: Draft | null, } | { "type": "code", result: CodeResponse, } | { "type": "conditions",
+/**
+ * The most likely one comes first.
+ */
+conditions: Array<Condition>, } | { "type": "shortest_path",
+/**
+ * Empty if the search has found no run.
+ */
+steps: Array<PathStep>, } | { "type": "picture",
+/**
+ * Only a scene with a protocol has settings.
+ */
+picture: PictureSettings | null, } | { "type": "story", story: Array<StoryBeat>, } | { "type": "drafts", drafts: Array<Draft>, } | { "type": "saved",
+/**
+ * Tells the author where: `slides.tsv, column title`.
+ */
+saved: string,
+/**
+ * The text fields of the edited page. Empty without a page, or if the deck has errors.
+ */
+texts: Array<FieldWithDraft>, history: HistoryStatus, } | { "type": "undo",
+/**
+ * Tells the author where the edit was.
+ */
+undone: string, history: HistoryStatus, } | { "type": "redo",
+/**
+ * Tells the author where the edit is.
+ */
+redone: string, history: HistoryStatus, } | { "type": "discard_draft" } | { "type": "error", error: EditError,
+/**
+ * The draft that now holds the text of the request.
+ */
+draft: Draft | null, };
+
+/**
+ * A request to change a text file, such as a protocol.
+ */
+export type SaveFileRequest = {
+/**
+ * Its path within the deck.
+ */
+file: string,
+/**
+ * Its text when typing began, by which conflicts are detected.
+ */
+before: string,
+/**
+ * The new text.
+ */
+text: string, };
+
+/**
  * The result of a search job. It can be sent from one web worker to another.
  */
 export type SearchOutcome = { job: number,
@@ -85,9 +634,158 @@ export type SearchOutcome = { job: number,
 results: string, errors: ErrorReport | null, };
 
 /**
- * Where a text is written.
+ * A request to set or remove a key of the scene on a page, or of a role in `deck.toml`.
  */
-export type Spot = { "in": "cell", file: string, row: number, column: string, } | { "in": "quoted", file: string, at: number, } | { "in": "word", file: string, at: number, } | { "in": "role", role: string, } | { "in": "actor", role: string, number: number, } | { "in": "translation", language: string, text: string, };
+export type SetKeyRequest = {
+/**
+ * The path of the page.
+ */
+page: string,
+/**
+ * The role. Without one, the key belongs to the scene.
+ */
+role: string | null,
+/**
+ * The path of the key within the table of the role or the scene: `["cast", "client"]`.
+ */
+keys: Array<string>,
+/**
+ * The new value; `null` removes the key.
+ */
+value: boolean | number | string | string[] | null, };
+
+/**
+ * A request to set the question that readers answer before they see a run.
+ */
+export type SetQuestionRequest = {
+/**
+ * The path of the page.
+ */
+page: string,
+/**
+ * The fragment of its URL, which holds the run. Unless that is the story, it replaces it.
+ */
+run: string,
+/**
+ * The question, in Markdown.
+ */
+question: string,
+/**
+ * The answers, in Markdown.
+ */
+answers: Array<string>,
+/**
+ * The index of the right answer.
+ */
+right: number,
+/**
+ * The condition that makes it right at the end of the run. Empty if the question is about an
+ * idea.
+ */
+when: string, };
+
+/**
+ * A request to make a slide open at a moment of a run. Beats before that moment are removed.
+ */
+export type SetStartRequest = {
+/**
+ * The path of the page.
+ */
+page: string,
+/**
+ * The fragment of its URL, which holds the run and the moment.
+ */
+run: string, };
+
+/**
+ * A request to replace the beats of a story. Those that stay keep their formatting.
+ */
+export type SetStoryRequest = {
+/**
+ * The path of the page.
+ */
+page: string,
+/**
+ * The new beats.
+ */
+story: Array<StoryBeat>, };
+
+/**
+ * A request to change a text field.
+ */
+export type SetTextRequest = {
+/**
+ * The path of the page.
+ */
+page: string,
+/**
+ * The location of the field when it was listed.
+ */
+spot: TextLocation,
+/**
+ * Its text when typing began, by which conflicts are detected.
+ */
+before: string,
+/**
+ * The new text.
+ */
+text: string, };
+
+/**
+ * Something that can be done with a slide.
+ */
+export type SlideAction = { "move": number } | "copy" | { "hide": boolean } | "remove" | "add" | { "take": { lesson: string, row: number, } };
+
+/**
+ * A reference to a slide that readers see.
+ */
+export type SlideLink = {
+/**
+ * The file name of its page.
+ */
+page: string,
+/**
+ * Its headline or title, without markup.
+ */
+name: string, };
+
+/**
+ * An entry in the list of all slides.
+ */
+export type SlideSummary = {
+/**
+ * Its row in the table, from 0.
+ */
+row: number,
+/**
+ * The first line of its headline, title or text.
+ */
+name: string,
+/**
+ * Whether readers do not see it.
+ */
+hidden: boolean, };
+
+/**
+ * A beat of a story.
+ */
+export type StoryBeat = {
+/**
+ * Its sentence, in Markdown.
+ */
+say: string,
+/**
+ * The actions with which it begins.
+ */
+does: Array<string>,
+/**
+ * The events that it waits for.
+ */
+until: Array<string>,
+/**
+ * Describes the events that occur during it. Ignored in requests.
+ */
+happens: Array<string>, };
 
 /**
  * A message that the program sends while it handles a request.
@@ -197,22 +895,44 @@ outcome: SearchOutcome, } | { "type": "unpack",
 omitted: Array<string>, };
 
 /**
- * A text that readers see, or may see.
+ * A request for conditions about selected values.
  */
-export type Text = {
+export type SuggestConditionsRequest = {
 /**
- * Where it is written.
+ * The path of the page.
  */
-spot: Spot,
+page: string,
 /**
- * What it is called in a list of texts.
+ * The fragment of its URL, which holds the run and the moment.
  */
-called: string,
+run: string,
 /**
- * The text as it is written.
+ * What the condition is for.
  */
-written: string,
+purpose: ConditionPurpose,
 /**
- * What pages show, as HTML. Values in braces stand for anything.
+ * The text of the answer that it is to make right. Only used if no values are selected.
  */
-shown: Array<string>, };
+answer: string,
+/**
+ * The selected values: the name of an actor, such as `replica 1`, and that of a register.
+ */
+values: Array<[string, string]>, };
+
+/**
+ * The place where a text is stored. Offsets count the bytes of the decoded text.
+ */
+export type TextLocation = { "in": "cell", file: string, row: number, column: string, } | { "in": "string", file: string, offset: number, } | { "in": "identifier", file: string, offset: number, } | { "in": "role", role: string, } | { "in": "actor", role: string, number: number, } | { "in": "translation", language: string, original: string, };
+
+/**
+ * An option that is on or off.
+ */
+export type Toggle = {
+/**
+ * Its name in `scenes.toml`.
+ */
+name: string,
+/**
+ * Whether the scene lists it.
+ */
+is_on: boolean, };

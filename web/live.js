@@ -3,9 +3,10 @@
  * mistakes, and reloads the page when its contents change, keeping the run, scroll position, focus
  * and open panels.
  *
- * @import { LiveStatus } from "./api.js"
+ * @import { LiveStatus, Response } from "./api.js"
  * @import { Live } from "./edit/types.js"
  */
+import { describeError } from "./errors.js";
 
 const { page = "", build, token = "" } = document.currentScript?.dataset ?? {};
 // A server in between may add folders to the address.
@@ -97,12 +98,11 @@ const button = (words, does) => {
  */
 const keep = async (box, scene) => {
   known = Object.keys(last?.pages ?? {});
-  const body = JSON.stringify({ do: "keep", page, scene });
+  const body = JSON.stringify({ do: "add_counterexample", page, scene });
   const request = { method: "POST", headers: { "X-Synod-Token": token }, body };
-  /** @type {{ cannot?: string, mistakes?: { message: string }[] }} */
-  const answer = await (await fetch(new URL(".edit", server), request)).json();
-  const mistakes = answer.mistakes?.map(({ message }) => message).join("\n");
-  box.prepend(answer.cannot || mistakes || "");
+  /** @type {Response} */
+  const response = await (await fetch(new URL(".edit", server), request)).json();
+  if (response.type === "error") box.prepend(describeError(response.error));
 };
 
 /**

@@ -32,6 +32,7 @@ use crate::deck::slides::{Slide, Slides};
 use crate::diagnostic::{Diagnostic, Diagnostics, Source};
 use crate::table::keyed::Placed;
 use crate::table::tsv::Cell;
+use serde::Serialize;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -41,7 +42,9 @@ pub const ROLES: [&str; 7] = [
 ];
 
 /// The part of the editor in which a column, a scene key or another text appears.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
 pub enum Group {
     /// The texts and settings of the current slide.
     Slide,

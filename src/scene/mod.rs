@@ -21,7 +21,7 @@ pub mod link;
 pub mod numbers;
 mod open;
 mod opening;
-mod picture_keys;
+pub(crate) mod picture_keys;
 pub mod play;
 pub mod proof;
 pub mod random_runs;

@@ -203,10 +203,7 @@ impl ActorResolver<'_> {
 
     /// Parses `"client > server 2: pay 10"` into a message for each sender and receiver.
     fn parse_flights(self, message: &Placed<String>) -> Vec<Flight> {
-        let parts = message.value.split_once(": ");
-        let ends = parts.and_then(|(ends, label)| Some((ends.split_once(" > ")?, label)));
-
-        let Some(((from, to), label)) = ends else {
+        let Some([from, to, label]) = split_message(&message.value) else {
             let error = format!("`{}` does not say who sends what to whom", message.value);
             let help = "write \"client 1 > server 2: pay 10\"";
             self.reader.mistake(&message.place, error, help);
@@ -274,6 +271,18 @@ impl ActorResolver<'_> {
     }
 }
 
+/// Splits `client > server 2: pay 10` into the sender, the receiver and the label.
+pub(crate) fn split_message(text: &str) -> Option<[&str; 3]> {
+    let (ends, label) = text.split_once(": ")?;
+    let (from, to) = ends.split_once(" > ")?;
+    Some([from, to, label])
+}
+
+/// Splits `highest -1` into the name of a register and its value.
+pub(crate) fn split_register(text: &str) -> Option<(&str, &str)> {
+    text.split_once(' ')
+}
+
 /// Parses the registers of an actor: each is a text with a name and a value, or a named value.
 fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<ShownRegister> {
     if let Some((_, extra)) = entries.get(REGISTERS_MAX) {
@@ -288,7 +297,7 @@ fn parse_registers(reader: &Reader, entries: &NamedStrings) -> Vec<ShownRegister
 
         let parts = match &name {
             Some(name) => Some((name.as_str(), text.as_str())),
-            None => text.split_once(' '),
+            None => split_register(&text),
         };
 
         let Some((name, value)) = parts.filter(|(_, value)| !value.trim().is_empty()) else {

@@ -11,16 +11,14 @@ use crate::simulation::timeline::{self, Act, Click, Event, RUN_MS_MAX, Stage, Ti
 use crate::simulation::world::{Rules, World};
 use crate::story::record::{self, Part, Unwritten};
 use crate::story::sentences::{self, Moment};
-use serde::Deserialize;
 use std::sync::Arc;
 
 /// A moment at which an author has stopped a run, to say what has happened since the last one.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stop {
     /// The time in the run, in milliseconds.
     pub at: u32,
     /// The number of clicks so far. By default, all clicks up to this time.
-    #[serde(default)]
     pub clicks: Option<usize>,
     /// The sentence, in Markdown.
     pub say: String,

@@ -19,7 +19,6 @@ use crate::studio::api::{ExportFormat, StudioEvent, StudioRequest, StudioRespons
 use crate::verify::Searches;
 use crate::verify::session::News;
 use crate::workspace::Workspace;
-use crate::workspace::api::FileChange;
 use crate::workspace::deck_files::{
     CONTENT_FOLDER, FileKind, SEARCH_CACHE_FILE, TEMPLATES_FOLDER, classify_file, is_template,
     to_project_files,
@@ -27,6 +26,7 @@ use crate::workspace::deck_files::{
 use crate::workspace::live::LiveDeck;
 use crate::workspace::rebuild::{Build, SearchJob};
 use crate::workspace::starter::{self, Lesson};
+use crate::workspace::transaction::FileChange;
 use std::ops::ControlFlow;
 use std::sync::Arc;
 

@@ -5,19 +5,27 @@
 
 pub mod api;
 pub mod deck_files;
+pub mod drafts;
 pub mod edit;
+pub mod error;
+pub mod history;
 pub mod ide;
 pub mod live;
+pub mod parsed;
 pub mod rebuild;
+mod requests;
 pub mod slice;
 pub mod starter;
+pub mod transaction;
+mod validate;
 
 use crate::site::Inputs;
 use crate::site::preview::{Preview, PreviewCache};
-use crate::workspace::api::{Edits, FileChange, Write};
+use crate::workspace::drafts::Drafts;
+use crate::workspace::history::History;
+use crate::workspace::parsed::ParseCache;
 use crate::workspace::rebuild::{Build, Rebuilder, SearchJob, SearchOutcome};
 use crate::workspace::starter::Lesson;
-use serde_json::Value;
 use std::sync::Arc;
 
 /// The owner of a deck that is being edited.
@@ -26,7 +34,12 @@ pub struct Workspace {
     inputs: Inputs,
     rebuilder: Rebuilder,
     previews: PreviewCache,
-    edits: Edits,
+    /// The parsed forms of `inputs`. Whatever changes the files must update it.
+    parsed: ParseCache,
+    history: History,
+    drafts: Drafts,
+    /// The lessons from which authors can copy slides.
+    lessons: Vec<Lesson>,
 }
 
 impl Default for Workspace {
@@ -42,13 +55,16 @@ impl Workspace {
             inputs: Inputs::default(),
             rebuilder: Rebuilder::default(),
             previews: PreviewCache::default(),
-            edits: Edits::new(lessons),
+            parsed: ParseCache::default(),
+            history: History::default(),
+            drafts: Drafts::default(),
+            lessons: lessons.to_vec(),
         }
     }
 
     /// Replaces the lessons from which authors can copy slides.
     pub fn set_lessons(&mut self, lessons: &[Lesson]) {
-        self.edits.lessons = lessons.to_vec();
+        self.lessons = lessons.to_vec();
     }
 
     /// Returns the current files of the deck.
@@ -58,30 +74,20 @@ impl Workspace {
 
     /// Replaces the files with those that the host has read.
     pub fn set_inputs(&mut self, inputs: Inputs) {
-        self.update_inputs(|current| *current = inputs);
+        // `synod watch` reads the folder before each request, and mostly finds it unchanged.
+        let old = &self.inputs;
+        if (&old.content, &old.templates, &old.checks)
+            != (&inputs.content, &inputs.templates, &inputs.checks)
+        {
+            self.parsed.clear();
+        }
+        self.inputs = inputs;
     }
 
-    /// Changes the files in place. Every change to them goes through here.
+    /// Changes the files in place.
     pub fn update_inputs(&mut self, update: impl FnOnce(&mut Inputs)) {
         update(&mut self.inputs);
-    }
-
-    /// Handles a request from the editor, given as JSON. If it changes files, `write` saves them
-    /// first, and can refuse. Returns the response, and whether files have changed.
-    pub fn handle_request(&mut self, request: &[u8], write: &mut Write<'_>) -> (Value, bool) {
-        let mut saved = Vec::new();
-        let save = &mut |changes: &[FileChange]| write(changes).map(|()| saved = changes.to_vec());
-        let response = self.edits.answer(save, &self.inputs, request);
-
-        self.update_inputs(|inputs| {
-            for FileChange { name, after, .. } in saved {
-                match after {
-                    Some(bytes) => inputs.content.files.insert(name, bytes),
-                    None => inputs.content.files.remove(&name),
-                };
-            }
-        });
-        response
+        self.parsed.clear();
     }
 }
 

@@ -4,6 +4,7 @@ use crate::deck::address;
 use crate::engine::Browser;
 use crate::player;
 use crate::watched::Watched;
+use serde_json::json;
 use std::fs;
 
 /// Whatever an author sees besides the page.
@@ -92,7 +93,7 @@ pub async fn texts(browser: &mut Browser) {
     leave(browser).await;
 }
 
-/// A mistake appears at the field, and the text stays there.
+/// An error appears at the field. The text stays there, also after a reload, until Escape.
 pub async fn mistakes(browser: &mut Browser) {
     let watched = deck();
     browser.open(&watched.address("index.html")).await;
@@ -115,10 +116,27 @@ pub async fn mistakes(browser: &mut Browser) {
         typed.as_str().is_some_and(|typed| typed.contains("[link]")),
         "{typed}"
     );
+
+    // Removing the field lets the page go without a question; the server still has the draft.
+    let field = format!("{DESK}.querySelector('.field')");
+    browser.ask(&format!("({field}.remove(), true)")).await;
+    for has_draft in [true, false] {
+        browser.open(&watched.address("one.html")).await;
+        browser.open(&watched.address("index.html")).await;
+        browser
+            .wait_for("!!document.querySelector('.caption [data-edits], .caption[data-edits]')")
+            .await;
+        browser.click(".caption p").await;
+        browser.wait_for(&format!("!!{field}")).await;
+        let state = format!("[{field}.value.includes('[link]'), !!{note}]");
+        assert_eq!(browser.ask(&state).await, json!([has_draft, has_draft]));
+        browser.press("\u{e00c}").await;
+        browser.wait_for(&format!("!{field}")).await;
+    }
     leave(browser).await;
 }
 
-/// The buttons below a slide put it in another place.
+/// The buttons below a slide put it in another place. That can be undone and redone.
 pub async fn slides(browser: &mut Browser) {
     let watched = deck();
     browser.open(&watched.address("overview.html")).await;
@@ -133,6 +151,18 @@ pub async fn slides(browser: &mut Browser) {
     let expected =
         "scene\ttitle\tsubtitle\n\tFirst\tOne **two**\n\tLast\tEnd\none\tA scene\tA caption\n";
     assert_eq!(table, expected);
+
+    let is_editing = format!("!!{DESK}?.querySelector('.bar button:not([hidden])')");
+    let has_undo = format!("{DESK}?.querySelector('.bar button')?.hidden === false");
+    browser.wait_for(&has_undo).await;
+    browser.ask(&press("Undo")).await;
+    browser
+        .wait_for(&format!("!{second} && {is_editing}"))
+        .await;
+    let redo = "document.body.dispatchEvent(new KeyboardEvent('keydown', \
+                { key: 'Z', ctrlKey: true, shiftKey: true, bubbles: true }))";
+    browser.ask(redo).await;
+    browser.wait_for(second).await;
     leave(browser).await;
 }
 

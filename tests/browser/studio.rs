@@ -231,9 +231,9 @@ pub async fn broken_claim(browser: &mut Browser) {
             const ask = async (question) => (await fetch(new URL('.edit', document.baseURI), {{
                 method: 'POST', body: JSON.stringify(question) }})).json();
             const file = 'protocols/lock.protocol';
-            const {{ code }} = await ask({{ do: 'code', file }});
+            const {{ text: code }} = await ask({{ do: 'file', file }});
             const text = `${{code}}\\n{claim}\\n`;
-            return (await ask({{ do: 'save', file, before: code, text }})).saved;
+            return (await ask({{ do: 'save_file', file, before: code, text }})).saved;
         }})()"
     );
     let saved = browser.ask(&on_slide(&save)).await;

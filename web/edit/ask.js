@@ -1,8 +1,9 @@
 /**
  * Asks `synod watch` or the studio to read and to write the files of the deck.
  *
- * @import { Answer, Live } from "./types.js"
+ * @import { Ask, Live } from "./types.js"
  */
+import { rejection } from "../errors.js";
 
 /**
  * The maximum size of a request that outlives its page, in bytes. Browsers reject such requests
@@ -11,10 +12,16 @@
 const KEEPALIVE_MAX = 16_000;
 
 /**
- * Sends a question. Whatever goes wrong is an answer, too, so that no text gets lost.
- * @type {(live: Live, question: object) => Promise<Answer>}
+ * Returns the function that sends the requests of a page. Its types are checked for each request.
+ * @type {(live: Live) => Ask}
  */
-export async function ask({ server, token }, question) {
+export const createAsk = (live) => (question) => send(live, question);
+
+/**
+ * Sends a question. Whatever goes wrong is an answer, too, so that no text gets lost.
+ * @type {(live: Live, question: object) => Promise<any>}
+ */
+async function send({ server, token }, question) {
   const body = JSON.stringify(question);
   const request = {
     method: "POST",
@@ -25,8 +32,8 @@ export async function ask({ server, token }, question) {
   };
   try {
     const response = await fetch(new URL(".edit", server), request);
-    return response.ok ? await response.json() : { cannot: await response.text() };
+    return response.ok ? await response.json() : rejection(await response.text());
   } catch {
-    return { cannot: "synod watch does not answer. Start it again, and save once more." };
+    return rejection("synod watch does not answer. Start it again, and save once more.");
   }
 }

@@ -2,11 +2,13 @@
  * Everything that an author sees besides the page: a bar that says what has been written, and what
  * stands on top of the page. The page's own style does not reach it.
  *
- * @import { Answer, Live } from "./types.js"
+ * @import { EditError, HistoryStatus } from "../api.js"
+ * @import { Live } from "./types.js"
  */
+import { describeError } from "../errors.js";
 import { make } from "../make.js";
 import { stored } from "../stored.js";
-import { ask } from "./ask.js";
+import { createAsk } from "./ask.js";
 import { DESK, PAGE } from "./style.js";
 
 /** Whether this tab edits. */
@@ -57,6 +59,7 @@ export class Desk {
    */
   constructor(live, words, ...buttons) {
     this.live = live;
+    this.ask = createAsk(live);
     const { host, root } = island(DESK, "synod-edit");
     this.host = host;
     this.root = root;
@@ -75,16 +78,16 @@ export class Desk {
     stored(EDITS, "1");
   }
 
-  /** @param {object} question */
-  ask(question) {
-    return ask(this.live, question);
-  }
-
-  /** Takes over what the server says about a change. @param {Answer} answer */
-  take({ undo, saved, undone, cannot, mistakes }) {
-    if (undo !== undefined) this.undo.hidden = !undo;
-    const done = saved && `Saved in ${saved}` || undone && `Undone in ${undone}`;
-    const words = done || cannot || mistakes?.map(({ message }) => message).join("\n");
+  /**
+   * Takes over what the server says about a change.
+   * @param {{ type: string, history?: HistoryStatus, saved?: string, undone?: string,
+   *   redone?: string, error?: EditError }} answer
+   */
+  take({ history, saved, undone, redone, error }) {
+    if (history) this.undo.hidden = !history.undo;
+    const done = saved && `Saved in ${saved}` || undone && `Undone in ${undone}` ||
+      redone && `Redone in ${redone}`;
+    const words = done || error && describeError(error);
     if (words) this.said.textContent = words;
     this.said.classList.toggle("wrong", !done && !!words);
     if (words) stored(SAID, done || "");
@@ -103,6 +106,11 @@ export class Desk {
   onKey = (event) => {
     const target = /** @type {Element} */ (event.composedPath()[0]);
     const isText = target.closest?.("input, textarea, select, [contenteditable]");
+    const key = (event.ctrlKey || event.metaKey) && event.key.toLowerCase();
+    if (!isText && (key === "z" && event.shiftKey || key === "y" && event.ctrlKey)) {
+      event.preventDefault();
+      this.ask({ do: "redo" }).then((answer) => this.take(answer));
+    }
     if (isText || event.key.length > 1 || event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === " ") return;
     event.stopPropagation();

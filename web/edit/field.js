@@ -1,8 +1,10 @@
 /**
  * A text that is being changed where it stands, in its own size.
  *
- * @import { Answer, Text } from "./types.js"
+ * @import { EditError, FieldWithDraft } from "../api.js"
+ * @import { Answer } from "./types.js"
  */
+import { describeProblem } from "../errors.js";
 import { make } from "../make.js";
 import { button } from "./desk.js";
 import { trackDraft } from "./drafts.js";
@@ -53,25 +55,25 @@ export function placeIn(written, shown, letters) {
 
 export class Field {
   isOpen = true;
-  /** The last request to save the text. @type {Promise<Answer> | undefined} */
+  /** The last request to save the text. @type {Promise<Answer<"set_text">> | undefined} */
   saving;
 
   /**
-   * Opens a field over an element.
+   * Opens a field over an element, with the draft of its text if there is one.
    * @param {ShadowRoot} desk where fields stand
    * @param {Element} over
-   * @param {Text} text
-   * @param {(before: string, typed: string) => Promise<Answer>} save
+   * @param {FieldWithDraft} text
+   * @param {(before: string, typed: string) => Promise<Answer<"set_text">>} save
    * @param {(way: number) => void} closed called at the end, with 1 or -1 if the author goes on to
    *   the next or to the previous text
    */
   constructor(desk, over, text, save, closed) {
     this.over = over;
-    this.before = text.written;
+    this.before = text.draft?.before ?? text.written;
     this.save = save;
     this.closed = closed;
     this.field = make("textarea", { class: "field", "aria-label": text.called, rows: "1" });
-    this.field.value = text.written;
+    this.field.value = text.draft?.text ?? text.written;
     this.note = make("div", { class: "note", role: "alert", hidden: "" });
     desk.append(this.field, this.note);
     place(this.field, over);
@@ -89,12 +91,14 @@ export class Field {
     });
     this.grow();
     this.field.focus();
+    if (text.draft) this.tell(text.draft.error);
   }
 
   /** Puts the cursor behind some letters of the text. @param {number} [letters] by default, all */
   point(letters = Infinity) {
-    const at = placeIn(this.before, `${this.over.textContent}`, letters);
-    const cursor = letters === Infinity ? this.before.length : at;
+    const { value } = this.field;
+    const at = placeIn(value, `${this.over.textContent}`, letters);
+    const cursor = letters === Infinity ? value.length : at;
     this.field.setSelectionRange(cursor, cursor);
   }
 
@@ -133,8 +137,8 @@ export class Field {
     this.saving = this.save(this.before, value);
     const answer = await this.saving;
     this.field.ariaBusy = "false";
-    if (answer.saved !== undefined) this.close(way);
-    else this.tell(answer);
+    if (answer.error) this.tell(answer.error);
+    else this.close(way);
   }
 
   close(way = 0) {
@@ -146,23 +150,26 @@ export class Field {
     this.closed(way);
   }
 
-  /** Says why the text has not been saved, and offers what to do. @param {Answer} answer */
-  tell({ now, mistakes = [], cannot }) {
-    const lines = mistakes.map(({ message }) => message);
-    const offers = mistakes.flatMap(({ of, instead }) => instead.map((word) =>
-      button(`Write “${word}”`, () => {
-        this.field.value = this.field.value.replace(of, word);
+  /** Says why the text has not been saved, and offers what to do. @param {EditError} error */
+  tell(error) {
+    const problems = error.kind === "rejected" ? error.problems : [];
+    const lines = problems.map(describeProblem);
+    const fixes = problems.flatMap(({ replacement }) => replacement ?? []);
+    const offers = fixes.flatMap(({ word, candidates }) => candidates.map((candidate) =>
+      button(`Write “${candidate}”`, () => {
+        this.field.value = this.field.value.replace(word, candidate);
         this.keep();
       })));
-    if (now !== undefined) {
+    if (error.kind === "conflict") {
+      const now = error.current;
       lines.push(`In the meantime, this text has been changed elsewhere. It is now:\n${now}`);
       offers.push(button("Keep mine", () => {
         this.before = now;
         this.keep();
       }), button("Take the other one", () => this.close()));
     }
-    if (cannot) {
-      lines.push(cannot);
+    // A problem outside of the deck, such as a locked file, may go away by itself.
+    if (problems.some(({ file }) => !file)) {
       offers.push(button("Try again", () => this.keep()));
     }
     const words = lines.map((line) => make("p", {}, line));

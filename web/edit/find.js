@@ -1,7 +1,7 @@
 /**
  * Finds out which texts of the deck the page shows, and where.
  *
- * @import { Text } from "./types.js"
+ * @import { FieldWithDraft as Text } from "../api.js"
  */
 
 /** Texts are the same if only their spaces differ. @param {string | null} text */
@@ -52,7 +52,7 @@ export function shownTexts(texts) {
   const patterns = [];
 
   for (const text of texts) {
-    for (const words of text.shown.map(wordsIn).filter(Boolean)) {
+    for (const words of text.rendered.map(wordsIn).filter(Boolean)) {
       known.set(words, [...known.get(words) || [], text]);
       const filled = pattern(words);
       if (filled) patterns.push([filled, text]);
@@ -60,7 +60,7 @@ export function shownTexts(texts) {
   }
 
   // A story may say the same twice.
-  const sentence = `sentence ${document.querySelector("main")?.dataset.beat}`;
+  const beat = Number(document.querySelector("main")?.dataset.beat);
   /** @type {Map<Element, Text>} */
   const shown = new Map();
   for (const element of document.querySelectorAll("main *, .footer")) {
@@ -68,12 +68,13 @@ export function shownTexts(texts) {
     const isWhole = [...element.children].every((child) => key(child.textContent) !== words);
     if (!words || !isWhole || !isVisible(element) || isPartOfCaption(element, shown)) continue;
     const same = known.get(words) || [];
-    const text = same.find(({ called }) => called === sentence) || same[0] ||
+    const text = same.find((it) => it.beat === beat) || same[0] ||
       element.closest(SAID) && patterns.find(([filled]) => filled.test(words))?.[1];
     if (text) shown.set(element, text);
   }
   const caption = document.querySelector(".said .caption:empty");
-  const empty = texts.find((text) => text.spot.column === "subtitle" && !text.shown[0]);
+  const empty = texts.find(({ spot, rendered }) =>
+    spot.in === "cell" && spot.column === "subtitle" && !rendered[0]);
   if (caption && empty) shown.set(caption, empty);
   for (const badge of document.querySelectorAll(".badge")) {
     const text = nameOf(badge, texts);

@@ -3,7 +3,10 @@
  * what readers may do.
  *
  * @import { Desk } from "./desk.js"
- * @import { Live, Picture } from "./types.js"
+ * @import { PictureSettings, SetKeyRequest } from "../api.js"
+ * @import { Live } from "./types.js"
+ * @typedef {(role: string | null, keys: string[], value: SetKeyRequest["value"])
+ *   => Promise<void>} Decide
  */
 import { make } from "../make.js";
 import { putBeside } from "./beside.js";
@@ -24,9 +27,9 @@ const FAULTS = {
 /** Opens the list. @type {(live: Live, desk: Desk) => Promise<HTMLElement>} */
 export async function openPicture({ page }, desk) {
   const { picture } = await desk.ask({ do: "picture", page });
-  /** @type {(role: string, keys: string[], value: any) => Promise<void>} */
+  /** @type {Decide} */
   const decide = async (role, keys, value) =>
-    desk.take(await desk.ask({ do: "decide", page, role, keys, value }));
+    desk.take(await desk.ask({ do: "set_key", page, role, keys, value }));
 
   const about = { class: "list records picture", role: "region", "aria-label": "Picture" };
   const panel = make("div", about, ...(picture ? partsOf(picture, decide) : []));
@@ -36,16 +39,16 @@ export async function openPicture({ page }, desk) {
 }
 
 /**
- * @param {Picture} picture
- * @param {(role: string, keys: string[], value: any) => Promise<void>} decide
+ * @param {PictureSettings} picture
+ * @param {Decide} decide
  */
 function partsOf({ roles, faults, switches, colours, shapes }, decide) {
-  const rows = roles.map(({ name, called, number, colour, shape }) => {
+  const rows = roles.map(({ name, label: called, count: number, colour, shape }) => {
     const field = make("input", { type: "text", "aria-label": `Name of a ${name}` });
     field.value = called;
     field.addEventListener("change", () => decide(name, ["name"], field.value.trim() || null));
     const [fewer, more] = [number - 1, number + 1].map((to) =>
-      button(to < number ? "−" : "+", () => decide("", ["cast", name], to),
+      button(to < number ? "−" : "+", () => decide(null, ["cast", name], to),
         to < number ? `One ${name} fewer` : `One more ${name}`));
     fewer.disabled = number === 1;
     return make("div", { class: "role" }, field, fewer, `${number}`, more,
@@ -60,7 +63,7 @@ function partsOf({ roles, faults, switches, colours, shapes }, decide) {
     input.addEventListener("change", () => {
       one.is_on = input.checked;
       const names = all.filter((it) => it.is_on).map((it) => it.name);
-      decide("", [key], names.length ? names : null);
+      decide(null, [key], names.length ? names : null);
     });
     return make("label", {}, input, " ", words(one.name));
   });

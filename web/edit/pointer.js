@@ -3,7 +3,8 @@
  * server finds out how to write it.
  *
  * @import { Desk } from "./desk.js"
- * @import { Live, Reading } from "./types.js"
+ * @import { Condition as Reading, ConditionPurpose } from "../api.js"
+ * @import { Live } from "./types.js"
  */
 import { make } from "../make.js";
 import { putBeside } from "./beside.js";
@@ -12,7 +13,7 @@ import { questionAbout } from "./question.js";
 import { currentRun } from "./recorder.js";
 import { wayTo } from "./way.js";
 
-/** What a moment can mean. */
+/** What a moment can mean. @type {[ConditionPurpose | "begin", string][]} */
 const MEANINGS = [
   ["never", "This must never happen"],
   ["possible", "This can always still happen"],
@@ -80,14 +81,17 @@ export class Pointer {
   /** What the chosen values may mean, or those that belong to an `answer`. */
   async readings(answer = "") {
     const { page } = this.live;
-    const { meaning } = this;
+    const purpose = this.meaning;
+    if (purpose === "begin") return [];
+    /** @type {[string, string][]} */
     const values = [...this.chosen].map((one) => {
-      const { register } = /** @type {SVGElement} */ (one).dataset;
-      return [/** @type {SVGElement} */ (one.closest("[data-actor]")).dataset.actor, register];
+      const { register = "" } = /** @type {SVGElement} */ (one).dataset;
+      const { actor = "" } = /** @type {SVGElement} */ (one.closest("[data-actor]")).dataset;
+      return [actor, register];
     });
     const run = await this.run();
-    const asked = { do: "readings", page, run, meaning, values, answer };
-    return (await this.desk.ask(asked)).readings || [];
+    const response = await this.desk.ask({ do: "conditions", page, run, purpose, values, answer });
+    return response.conditions || [];
   }
 
   /** Offers what belongs to the chosen meaning, unless the author has gone on. */
@@ -108,7 +112,7 @@ export class Pointer {
     if (this.meaning === "begin") {
       const begin = button("Begin here", async () => {
         const { page } = this.live;
-        this.desk.take(await this.desk.ask({ do: "begin", page, run: await this.run() }));
+        this.desk.take(await this.desk.ask({ do: "set_start", page, run: await this.run() }));
       });
       begin.className = "main";
       return [make("p", {}, "Whatever has led to this moment happens before the slide opens. Its "
@@ -137,17 +141,18 @@ export class Pointer {
   /** A button that writes this reading. @param {Reading} reading */
   offered(reading) {
     const does = () => this.meaning === "possible" ? this.mean(reading) : wayTo(this, reading);
-    const offered = button(reading.words, does);
-    offered.append(make("code", {}, reading.holds));
+    const offered = button(reading.description, does);
+    offered.append(make("code", {}, reading.expression));
     return offered;
   }
 
-  /** Writes a reading. If it `is_shown`, the slide shows a run that leads there. */
-  async mean(/** @type {Reading} */ reading, is_shown = false) {
-    const meaning = is_shown ? "goal" : this.meaning;
+  /** Writes a reading. With `show_run`, the slide shows a run that leads there. */
+  async mean(/** @type {Reading} */ condition, show_run = false) {
+    const purpose = show_run ? "goal" : this.meaning;
+    if (purpose === "begin") return;
     const { page } = this.live;
     this.show(make("p", {}, "Synod searches all runs …"));
-    const answer = await this.desk.ask({ do: "mean", page, reading, meaning, is_shown });
+    const answer = await this.desk.ask({ do: "add_claim", page, condition, purpose, show_run });
     this.desk.take(answer);
     if (answer.saved === undefined) await this.offer();
   }

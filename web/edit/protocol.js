@@ -1,6 +1,7 @@
 /**
  * Puts an editor in the place of the protocol beside the picture.
  *
+ * @import { Draft } from "../api.js"
  * @import { Desk } from "./desk.js"
  * @import { Live } from "./types.js"
  */
@@ -24,10 +25,20 @@ export function editProtocol(live, desk, file, listing) {
   /** @type {{ text: () => string, cursor: () => number, close: () => void } | undefined} */
   let code;
   let before = "";
+  /** @type {Draft | null} */
+  let draft = null;
+  const discard = button("Discard the draft", async () => {
+    if (draft) await desk.ask({ do: "discard_draft", id: draft.id });
+    code?.close();
+    code = undefined;
+    live.reload();
+  });
   const save = async () => {
     const text = code?.text() ?? before;
-    const answer = await desk.ask({ do: "save", file, before, text });
+    const answer = await desk.ask({ do: "save_file", file, before, text });
     desk.take(answer);
+    draft = answer.error ? answer.draft ?? draft : null;
+    discard.hidden = !draft;
     if (answer.saved === undefined) return;
     before = text;
     stored(CURSOR, code?.cursor() ?? "");
@@ -37,12 +48,17 @@ export function editProtocol(live, desk, file, listing) {
   const open = async () => {
     offer.remove();
     const { openCode } = await import(`${new URL(".code.js", live.server)}`);
-    before = (await desk.ask({ do: "code", file })).code || "";
+    const saved = await desk.ask({ do: "file", file });
+    draft = saved.draft;
+    before = draft?.before ?? saved.text ?? "";
+    discard.hidden = !draft;
+    if (draft) desk.take({ type: "error", error: draft.error });
     /** @type {import("./code.js").Ask} */
-    const ask = (query, text) => desk.ask({ do: "ask", file, text: `${text}`, query });
+    const ask = async (query, text) =>
+      (await desk.ask({ do: "code", file, text: `${text}`, query })).result ?? {};
     listing.hidden = true;
-    root.append(make("div", {}, button("Save", save), " Ctrl+S"));
-    code = openCode(root, before, Number(stored(CURSOR)) || 0, ask, save);
+    root.append(make("div", {}, button("Save", save), " Ctrl+S ", discard));
+    code = openCode(root, draft?.text ?? before, Number(stored(CURSOR)) || 0, ask, save);
   };
   const offer = button("✎ Change the protocol", open);
   root.append(offer);

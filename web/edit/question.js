@@ -33,7 +33,8 @@ export function questionAbout(pointer) {
   const why = make("fieldset", {});
   const explain = async () => {
     const readings = await pointer.readings(answers[right()].text.value);
-    const conditions = [...readings.slice(0, REASONS).map(({ words, holds }) => [words, holds]),
+    const reasons = readings.slice(0, REASONS).map((it) => [it.description, it.expression]);
+    const conditions = [...reasons,
       ["My question is about an idea, not about this run", ""]];
     why.replaceChildren(make("p", {}, "The ticked answer is right because"),
       ...conditions.map(([words, when], nth) => {
@@ -52,7 +53,7 @@ export function questionAbout(pointer) {
     const chosen = /** @type {HTMLInputElement} */ (why.querySelector(":checked"));
     const typed = answers.filter(({ text }) => text.value.trim());
     desk.take(await desk.ask({
-      do: "question",
+      do: "set_question",
       page: live.page,
       run: await pointer.run(),
       question: question.value.trim(),

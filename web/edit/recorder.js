@@ -136,9 +136,10 @@ export class Recorder {
     this.say();
     if (this.player.dataset.plays === "true") this.player.click();
     const { run } = this.run();
-    const sentences = this.said.map(({ at, clicks, say }) => ({ at, clicks: clicks.length, say }));
+    const sentences = this.said.map(({ at, clicks, say }) =>
+      ({ time_ms: at, n_clicks: clicks.length, say }));
     const { page } = this.live;
-    const answer = await this.desk.ask({ do: "tell", page, run, sentences });
+    const answer = await this.desk.ask({ do: "record_story", page, run, sentences });
     this.desk.take(answer);
     if (answer.saved !== undefined) this.leave();
   }

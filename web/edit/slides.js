@@ -1,15 +1,16 @@
 /**
  * Moves, copies, hides, removes and adds slides in the overview.
  *
- * @import { Lesson, ListedSlide, Live } from "./types.js"
+ * @import { LessonSlides, SlideAction, SlideSummary } from "../api.js"
+ * @import { Live } from "./types.js"
  */
 import { make } from "../make.js";
 import { Desk, button } from "./desk.js";
 
 export class SlideEditor {
-  /** All slides in their order, with those that are hidden. @type {ListedSlide[]} */
+  /** All slides in their order, with those that are hidden. @type {SlideSummary[]} */
   slides = [];
-  /** @type {Lesson[]} */
+  /** @type {LessonSlides[]} */
   lessons = [];
   /** The card of each slide. @type {HTMLElement[]} */
   cards = [];
@@ -57,10 +58,10 @@ export class SlideEditor {
       button("+", () => this.act(nth, "add"), "New slide after this one"));
   }
 
-  /** Changes a slide. @type {(nth: number, act: object | string) => Promise<void>} */
-  async act(nth, act) {
+  /** Changes a slide. @type {(nth: number, action: SlideAction) => Promise<void>} */
+  async act(nth, action) {
     const { row, name } = this.slides[nth];
-    this.desk.take(await this.desk.ask({ do: "slide", row, name, act }));
+    this.desk.take(await this.desk.ask({ do: "change_slide", row, name, action }));
   }
 
   /**
@@ -111,7 +112,7 @@ export class SlideEditor {
   }
 }
 
-/** Stands for a slide that readers do not see. @param {ListedSlide} slide */
+/** Stands for a slide that readers do not see. @param {SlideSummary} slide */
 function hiddenCard({ name }) {
   return make("li", { "data-card": "", class: "synod-hidden" }, make("p", {}, name));
 }

@@ -2,7 +2,8 @@
  * The sentences of a story beside the picture, each with what really happens during it.
  *
  * @import { Desk } from "./desk.js"
- * @import { Answer, Live, Sentence } from "./types.js"
+ * @import { StoryBeat } from "../api.js"
+ * @import { Live } from "./types.js"
  */
 import { make } from "../make.js";
 import { putBeside } from "./beside.js";
@@ -36,14 +37,14 @@ export function rowOf(say, happens, correct, ...tools) {
  * Opens the list. `correct` writes another text of the sentence with this number.
  * @param {Live} live
  * @param {Desk} desk
- * @param {(nth: number, typed: string) => Promise<Answer>} correct
+ * @param {(nth: number, typed: string) => Promise<boolean>} correct
  */
 export async function openStory({ page }, desk, correct) {
   const { story = [] } = await desk.ask({ do: "story", page });
 
-  /** @param {Sentence[]} sentences */
+  /** @param {StoryBeat[]} sentences */
   const arrange = async (sentences) =>
-    desk.take(await desk.ask({ do: "arrange", page, story: sentences }));
+    desk.take(await desk.ask({ do: "set_story", page, story: sentences }));
   /** Moves a sentence. @type {(nth: number, to: number) => Promise<void>} */
   const move = (nth, to) => {
     const others = story.filter((_, at) => at !== nth);
@@ -56,11 +57,11 @@ export async function openStory({ page }, desk, correct) {
     up.disabled = !nth;
     down.disabled = nth === story.length - 1;
     const remove = () => arrange(story.filter((_, at) => at !== nth));
-    const added = { say: "Something else", does: [], until: [] };
+    const added = { say: "Something else", does: [], until: [], happens: [] };
     const add = () => arrange([...story.slice(0, nth + 1), added, ...story.slice(nth + 1)]);
     /** @param {string} typed */
-    const write = async (typed) => (await correct(nth + 1, typed)).saved !== undefined;
-    return rowOf(sentence.say, sentence.happens || [], write, up, down,
+    const write = (typed) => correct(nth + 1, typed);
+    return rowOf(sentence.say, sentence.happens, write, up, down,
       button("✕", remove, "Remove this sentence"),
       button("+", add, "New sentence after this one"));
   });
@@ -72,7 +73,7 @@ export async function openStory({ page }, desk, correct) {
   });
   record.className = "main";
   const keep = button("Keep this run", async () => {
-    if (mayReplace()) desk.take(await desk.ask({ do: "tell", page, run: location.hash }));
+    if (mayReplace()) desk.take(await desk.ask({ do: "record_story", page, run: location.hash }));
   }, "Turn what you have played into the story");
   const about = { class: "list records", role: "region", "aria-label": "Story" };
   const panel = make("div", about, make("ol", {}, ...rows), record, keep);

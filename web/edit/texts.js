@@ -1,8 +1,10 @@
 /**
  * Corrects the texts of a slide where they stand.
  *
- * @import { Answer, Live, Text } from "./types.js"
+ * @import { FieldWithDraft } from "../api.js"
+ * @import { Answer, Live } from "./types.js"
  */
+import { rejection } from "../errors.js";
 import { stored } from "../stored.js";
 import { Desk, button } from "./desk.js";
 import { hasUnsavedText } from "./drafts.js";
@@ -20,12 +22,11 @@ const STORY = "synod-edits-story";
 const PICTURE = "synod-edits-picture";
 /** The maximum size of an image; the same as in `src/deck/image.rs`. */
 const IMAGE_MB_MAX = 16;
-const CONFLICT = "This text has been changed elsewhere in the meantime.";
 
 export class TextEditor {
-  /** What the page may show … @type {Text[]} */
+  /** What the page may show … @type {FieldWithDraft[]} */
   texts = [];
-  /** … and which elements show it. @type {Map<Element, Text>} */
+  /** … and which elements show it. @type {Map<Element, FieldWithDraft>} */
   shown = new Map();
   /** The open field. @type {Field | undefined} */
   field;
@@ -83,18 +84,19 @@ export class TextEditor {
     if (stored(STORY) && this.hasScene) this.toggleStory();
     if (stored(PICTURE) && this.hasScene) this.togglePicture();
 
-    const file = this.texts.map(({ spot }) => `${spot.file}`).find((it) => /^protocols/.test(it));
+    const spot = this.texts.find(({ group }) => group === "protocol")?.spot;
+    const file = spot && "file" in spot && spot.file;
     const listing = /** @type {HTMLElement | null} */ (document.querySelector("#code .listing"));
     if (file && listing) this.protocol = editProtocol(this.live, this.desk, file, listing);
   }
 
-  /** @param {Answer} answer */
+  /** @param {Answer<"texts"> | Answer<"set_text">} answer */
   take(answer) {
     this.desk.take(answer);
     if (answer.texts?.length) this.mark(answer.texts);
   }
 
-  /** Marks the elements that show these texts. @param {Text[]} texts */
+  /** Marks the elements that show these texts. @param {FieldWithDraft[]} texts */
   mark(texts) {
     this.texts = texts;
     for (const element of this.shown.keys()) element.removeAttribute("data-edits");
@@ -102,17 +104,23 @@ export class TextEditor {
     for (const element of this.shown.keys()) element.setAttribute("data-edits", "");
   }
 
-  /** @type {(text: Text, before: string, typed: string) => Promise<Answer>} */
-  async save({ spot }, before, typed) {
+  /**
+   * @type {(text: FieldWithDraft, before: string, typed: string) => Promise<Answer<"set_text">>}
+   */
+  async save(text, before, typed) {
+    const { spot } = text;
     const { page } = this.live;
-    const answer = await this.desk.ask({ do: "change", page, spot, before, text: typed });
-    if (answer.saved === undefined) {
-      this.desk.take(answer.now === undefined ? answer : { cannot: CONFLICT });
+    const answer = await this.desk.ask({ do: "set_text", page, spot, before, text: typed });
+    if (answer.error) {
+      // If the server has not answered, it may still have the earlier draft.
+      text.draft = answer.draft ?? text.draft;
+      this.desk.take(answer);
       return answer;
     }
+    text.draft = null;
     // The next version of the page takes a moment.
     const same = JSON.stringify(spot);
-    const now = answer.texts?.find((text) => JSON.stringify(text.spot) === same)?.shown[0];
+    const now = answer.texts.find((it) => JSON.stringify(it.spot) === same)?.rendered[0];
     for (const [element, text] of this.shown) {
       if (now && text.spot === spot && element instanceof HTMLElement) element.innerHTML = now;
     }
@@ -141,9 +149,9 @@ export class TextEditor {
     this.story = undefined;
     stored(STORY, isOpen ? "" : "1");
     if (isOpen) return;
-    this.story = await openStory(this.live, this.desk, (nth, typed) => {
-      const text = this.texts.find(({ called }) => called === `sentence ${nth}`);
-      return text ? this.save(text, text.written, typed) : Promise.resolve({});
+    this.story = await openStory(this.live, this.desk, async (nth, typed) => {
+      const text = this.texts.find(({ beat }) => beat === nth);
+      return !!text && !(await this.save(text, text.written, typed)).error;
     });
   }
 
@@ -163,9 +171,12 @@ export class TextEditor {
     const text = this.shown.get(element);
     if (!text) return;
     const here = [...this.shown.keys()].indexOf(element);
-    /** @type {(before: string, typed: string) => Promise<Answer>} */
+    /** @type {(before: string, typed: string) => Promise<Answer<"set_text">>} */
     const save = (before, typed) => this.save(text, before, typed);
     this.field = new Field(this.desk.root, element, text, save, (way) => {
+      // A field only closes over a draft if its author gives that up.
+      if (text.draft) this.desk.ask({ do: "discard_draft", id: text.draft.id });
+      text.draft = null;
       const all = [...this.shown.keys()];
       if (way) this.open(all[(here + way + all.length) % all.length]);
       else if (this.live.isOld && !this.live.isHeld()) this.live.reload();
@@ -183,12 +194,12 @@ export class TextEditor {
     if (event.type === "dragover" || !image) return;
 
     if (image.size > IMAGE_MB_MAX * 2 ** 20) {
-      this.take({ cannot: `This image is larger than ${IMAGE_MB_MAX} MB. Scale it down first.` });
+      this.take(rejection(`This image is larger than ${IMAGE_MB_MAX} MB. Scale it down first.`));
       return;
     }
     const data = await toBase64(image);
     const { page } = this.live;
-    this.take(await this.desk.ask({ do: "image", page, name: image.name, data }));
+    this.take(await this.desk.ask({ do: "add_image", page, name: image.name, data }));
   };
 
   /** @param {MouseEvent} event */

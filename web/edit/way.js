@@ -3,7 +3,7 @@
  * must never happen. A move that is a trick can be forbidden.
  *
  * @import { Pointer } from "./pointer.js"
- * @import { Reading, Step } from "./types.js"
+ * @import { Condition as Reading, PathStep as Step } from "../api.js"
  */
 import { make } from "../make.js";
 import { button } from "./desk.js";
@@ -12,9 +12,9 @@ import { button } from "./desk.js";
 export async function wayTo(pointer, reading, earlier) {
   const { desk, live } = pointer;
   pointer.show(make("p", {}, "Looking for the shortest way …"));
-  const answer = await desk.ask({ do: "way", page: live.page, reading });
+  const answer = await desk.ask({ do: "shortest_path", page: live.page, condition: reading });
   desk.take(answer);
-  const steps = answer.way || [];
+  const steps = answer.steps || [];
   const isGoal = pointer.meaning === "goal";
   // It does not happen, which is what its author says.
   if (!steps.length && !isGoal) return pointer.mean(reading);
@@ -31,7 +31,7 @@ export async function wayTo(pointer, reading, earlier) {
   offers[0].className = "main";
   return pointer.show(make("p", {}, wordsFor(steps, isGoal)),
     make("ol", {}, ...steps.map((step) => rowOf(step, isGoal ? forbid : undefined))),
-    make("small", {}, reading.words), ...offers, back);
+    make("small", {}, reading.description), ...offers, back);
 }
 
 /** @type {(steps: Step[], isGoal: boolean) => string} */

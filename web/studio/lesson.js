@@ -5,6 +5,7 @@
  * @import { ExportFormat, LiveStatus } from "../api.js"
  * @import { Store } from "./types.js"
  */
+import { rejection } from "../errors.js";
 import { Program } from "./program.js";
 import { update } from "./shelf.js";
 
@@ -39,7 +40,7 @@ export function reason(error) {
 }
 
 /** The body of a response that refuses a request from the editor. @param {string} message */
-const refusal = (message) => JSON.stringify({ cannot: message });
+const refusal = (message) => JSON.stringify(rejection(message));
 
 /**
  * An archive of all files of a lesson that is not open. Writes nothing to the browser's storage.

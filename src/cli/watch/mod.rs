@@ -20,10 +20,10 @@ use crate::diagnostic::{Diagnostic, counted, report};
 use crate::page::talk;
 use crate::site::{Extras, Folder, Inputs, Site};
 use crate::workspace::Workspace;
+use crate::workspace::error::EditError;
 use crate::workspace::live::LiveDeck;
 use crate::workspace::rebuild::{Build, ErrorReport};
 use crate::workspace::starter::Lesson;
-use serde_json::json;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::mpsc::Sender;
@@ -189,7 +189,7 @@ impl Watch<'_> {
                 self.workspace.set_inputs(inputs);
                 self.workspace.handle_request(&body, save)
             }
-            Err(message) => (json!({ "cannot": message }), false),
+            Err(message) => (EditError::from_message(message).into(), false),
         };
         let _ = reply.send(response);
         if has_changed {

@@ -5,9 +5,9 @@
 
 use crate::cli::arguments::Options;
 use crate::cli::{Failure, disk};
-use crate::workspace::api::FileChange;
-use crate::workspace::edit::text::Refusal;
-use serde_json::Value;
+use crate::workspace::api::Response;
+use crate::workspace::error::EditError;
+use crate::workspace::transaction::FileChange;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use tokio::sync::oneshot::Sender;
@@ -17,11 +17,11 @@ pub struct EditorRequest {
     /// The question, as JSON.
     pub body: Vec<u8>,
     /// Takes the answer.
-    pub reply: Sender<Value>,
+    pub reply: Sender<Response>,
 }
 
 /// Writes files of a deck, or none of them if one cannot be written.
-pub fn save_files(options: &Options, files: &[FileChange]) -> Result<(), Refusal> {
+pub fn save_files(options: &Options, files: &[FileChange]) -> Result<(), EditError> {
     let mut paths = Vec::new();
     for file in files {
         paths.push(resolve_writable_path(&options.content, &file.name)?);
@@ -32,7 +32,7 @@ pub fn save_files(options: &Options, files: &[FileChange]) -> Result<(), Refusal
             for (path, file) in paths.iter().zip(files).take(index) {
                 let _ = write_or_remove(path, file.before.as_deref());
             }
-            return Err(Refusal::Cannot(failure.into_message()));
+            return Err(EditError::from_message(failure.into_message()));
         }
     }
     Ok(())
@@ -48,15 +48,15 @@ fn write_or_remove(path: &Path, bytes: Option<&[u8]>) -> Result<(), Failure> {
 
 /// Where a file of a deck is written. It must be in the folder of the deck, and no other program
 /// may have it open with changes that would be lost.
-fn resolve_writable_path(content: &Path, name: &str) -> Result<PathBuf, Refusal> {
+fn resolve_writable_path(content: &Path, name: &str) -> Result<PathBuf, EditError> {
     let path = content.join(name);
-    let to_refusal = |failure: Failure| Refusal::Cannot(failure.into_message());
+    let to_error = |failure: Failure| EditError::from_message(failure.into_message());
     // A deck may not have any protocols yet.
     let folder = path.parent().unwrap_or(content);
-    disk::make_folder(folder).map_err(to_refusal)?;
-    let real = disk::real(&path).map_err(to_refusal)?;
-    if !real.starts_with(disk::real(content).map_err(to_refusal)?) {
-        return Err(Refusal::Cannot(format!(
+    disk::make_folder(folder).map_err(to_error)?;
+    let real = disk::real(&path).map_err(to_error)?;
+    if !real.starts_with(disk::real(content).map_err(to_error)?) {
+        return Err(EditError::from_message(format!(
             "`{name}` is a link to a file outside of this deck; change it there"
         )));
     }
@@ -67,14 +67,14 @@ fn resolve_writable_path(content: &Path, name: &str) -> Result<PathBuf, Refusal>
         lock.push(suffix);
         let lock = path.with_file_name(lock);
         if lock.symlink_metadata().is_ok() {
-            return Err(Refusal::Cannot(format!(
+            return Err(EditError::from_message(format!(
                 "`{name}` is open in {program}. Save and close it there, and try again; if it is \
                  not open, remove `{}`",
                 lock.display()
             )));
         }
     }
-    disk::check_writable(&path).map_err(to_refusal)?;
+    disk::check_writable(&path).map_err(to_error)?;
     Ok(real)
 }
 

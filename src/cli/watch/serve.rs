@@ -202,7 +202,9 @@ async fn forward_editor_request(State(state): State<ServerState>, request: Reque
         .event_sender
         .send(WatchEvent::EditorRequest(editor_request));
     match response.await {
-        Ok(response) => response.to_string().into_response(),
+        Ok(response) => serde_json::to_string(&response)
+            .expect("a response is JSON")
+            .into_response(),
         Err(_) => StatusCode::SERVICE_UNAVAILABLE.into_response(),
     }
 }

@@ -1,62 +1,74 @@
-//! Turns values that an author has pointed at into claims of a protocol.
+//! Suggests conditions about values that an author has selected, and adds one as a claim.
 
 use crate::diagnostic::{Diagnostics, Place, Source};
 use crate::protocol;
-use crate::protocol::program::{Claim, Program, RegisterId};
+use crate::protocol::program::{Program, RegisterId};
 use crate::protocol::show;
 use crate::protocol::value::ActorId;
 use crate::scene::Scene;
 use crate::scene::play::Play;
 use crate::scene::record;
+use crate::scene::schema::SceneKey;
 use crate::simulation::world::World;
-use crate::site::Inputs;
 use crate::table::strings::{KeyValue, strings};
 use crate::words::capitalized;
-use crate::workspace::edit::fields::file_in;
-use crate::workspace::edit::model_check::proven;
-use crate::workspace::edit::slides::{append_scene, insert_slide};
-use crate::workspace::edit::story::{content, nothing, on_page};
-use crate::workspace::edit::suggest::{self, Reading, Readings};
-use crate::workspace::edit::text::{Changed, Refusal, checked, in_text, source, with_keys};
-use crate::workspace::slice::SCENES;
+use crate::workspace::edit::slides::{append_scene_copy, insert_scene_slide};
+use crate::workspace::edit::suggest::{Condition, Suggestions, generate_conditions};
+use crate::workspace::edit::{Edit, Outcome};
+use crate::workspace::error::EditError;
+use crate::workspace::parsed::{ParsedDeck, path_in_deck};
+use crate::workspace::transaction::Transaction;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 
-/// Values in a picture that an author has chosen.
+/// The maximum number of conditions that are offered.
+const CONDITIONS_MAX: usize = 6;
+/// The maximum number of words in the name of a claim, after its prefix.
+const NAME_WORDS_MAX: usize = 5;
+/// Words that are left out of the name of a claim.
+const STOP_WORDS: [&str; 15] = [
+    "a", "all", "an", "and", "another", "but", "has", "have", "in", "of", "other", "than", "the",
+    "they", "two",
+];
+
+/// A request for conditions about selected values.
 #[derive(Debug, Deserialize)]
-pub struct Pointed {
-    /// The page.
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SuggestConditionsRequest {
+    /// The path of the page.
     pub page: String,
-    /// The end of its address, which holds the run.
+    /// The fragment of its URL, which holds the run and the moment.
     pub run: String,
-    /// What they are to mean.
-    pub meaning: Meaning,
-    /// The answer that they make right.
+    /// What the condition is for.
+    pub purpose: ConditionPurpose,
+    /// The text of the answer that it is to make right. Only used if no values are selected.
     #[serde(default)]
     pub answer: String,
-    /// The values: whose they are, as in `replica 1`, and the register that holds them.
+    /// The selected values: the name of an actor, such as `replica 1`, and that of a register.
     pub values: Vec<(String, String)>,
 }
 
-/// What the author means by a reading.
+/// A request to add a claim to the end of the protocol on a page.
 #[derive(Debug, Deserialize)]
-pub struct Meant {
-    /// The page.
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct AddClaimRequest {
+    /// The path of the page.
     pub page: String,
-    /// The reading.
-    pub reading: Reading,
-    /// What it is: `never`, `possible` or `goal`.
-    pub meaning: Meaning,
-    /// Whether readers see a shortest run that leads there: on a new slide, if this one has a run.
+    /// The condition that the claim is about.
+    pub condition: Condition,
+    /// What is claimed about it.
+    pub purpose: ConditionPurpose,
+    /// Whether readers see a shortest run to it: on a new slide, if this one already has a run.
     #[serde(default)]
-    pub is_shown: bool,
+    pub show_run: bool,
 }
 
-/// What can be claimed about a moment.
-#[derive(Clone, Copy, Debug, Deserialize)]
+/// The ways in which an author can use a condition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-pub enum Meaning {
-    /// It must never happen.
+pub enum ConditionPurpose {
+    /// It must never hold.
     Never,
     /// From every state, some run leads to it.
     Possible,
@@ -66,230 +78,211 @@ pub enum Meaning {
     Answer,
 }
 
-/// The ways to read the chosen values.
-pub fn readings(deck: &Inputs, pointed: &Pointed) -> Vec<Reading> {
-    let content = content(deck);
-    let Some((_, play)) = on_page(&content, &pointed.page) else {
+/// Suggests conditions that hold at the moment of the request, the most likely one first.
+pub fn suggest_conditions(deck: &ParsedDeck, request: &SuggestConditionsRequest) -> Vec<Condition> {
+    let Ok((_, play)) = deck.find_playing_scene(&request.page) else {
         return Vec::new();
     };
-    let Ok(world) = record::world(play, &record::linked(play, &pointed.run)) else {
+    let Ok(world) = record::world(play, &record::linked(play, &request.run)) else {
         return Vec::new();
     };
-
-    if pointed.values.is_empty() && matches!(pointed.meaning, Meaning::Answer) {
-        return about_answer(play, &world, &pointed.answer);
+    if request.values.is_empty() && request.purpose == ConditionPurpose::Answer {
+        return suggest_for_answer(play, &world, &request.answer);
     }
-    let values = pointed.values.iter().filter_map(|(actor, register)| {
-        let (actor, _) = play.rules().names().find(|(_, name)| name == actor)?;
-        let mut registers = (0..)
-            .map(RegisterId)
-            .zip(&play.rules().role(actor).registers);
+
+    let rules = play.rules();
+    let values = request.values.iter().filter_map(|(actor, register)| {
+        let (actor, _) = rules.names().find(|(_, name)| name == actor)?;
+        let mut registers = (0..).map(RegisterId).zip(&rules.role(actor).registers);
         let (register, _) = registers.find(|(_, it)| it.name == *register)?;
         Some((actor, register))
     });
-    read(play, &world, pointed.meaning, &values.collect::<Vec<_>>())
+    suggest_for_values(play, &world, request.purpose, &values.collect::<Vec<_>>())
 }
 
-/// What may make an answer right, if its author has not chosen any values: the values in the
-/// picture that have changed. Those that the answer names come first.
-fn about_answer(play: &Play, world: &World, answer: &str) -> Vec<Reading> {
+/// Suggests valid conditions about some values of `world`, the most likely one first.
+pub fn suggest_for_values(
+    play: &Play,
+    world: &World,
+    purpose: ConditionPurpose,
+    values: &[(ActorId, RegisterId)],
+) -> Vec<Condition> {
+    let rules = play.rules();
+    let Ok(initial) = World::first(rules) else {
+        return Vec::new();
+    };
+    let Suggestions {
+        universal,
+        existential,
+        specific,
+    } = generate_conditions(rules, &initial, world, values);
+    // A claim is usually about any actors, and an answer about those in this run.
+    let mut conditions = match purpose {
+        ConditionPurpose::Answer => [universal, specific, existential],
+        _ => [universal, existential, specific],
+    }
+    .concat();
+    let mut seen = BTreeSet::new();
+    conditions.retain(|condition| seen.insert(condition.expression.clone()));
+
+    // Some values cannot be compared in the language, so spare candidates are checked as well.
+    conditions.truncate(3 * CONDITIONS_MAX);
+    while let Err(errors) = check_conditions(rules.program, &conditions) {
+        let is_invalid = |text: &String| errors.iter().any(|it| it.place.source.text == *text);
+        let count = conditions.len();
+        conditions.retain(|it| !is_invalid(&it.expression) && !is_invalid(&it.negation));
+        if conditions.len() == count {
+            return Vec::new();
+        }
+    }
+    conditions.truncate(CONDITIONS_MAX);
+    conditions
+}
+
+/// Suggests one condition for each visible value that has changed since the slide opened. Values
+/// that the text of the answer mentions come first.
+fn suggest_for_answer(play: &Play, world: &World, answer: &str) -> Vec<Condition> {
     let rules = play.rules();
     let answer = answer.to_lowercase();
     let words: Vec<&str> = answer.split(|it: char| !it.is_alphanumeric()).collect();
 
     let mut changed = Vec::new();
-    for (actor, before) in play.cluster.actors().zip(&play.opening.actors) {
-        for (register, it) in (0..).map(RegisterId).zip(&rules.role(actor).registers) {
-            let value = &world.actors[actor].registers[register];
-            if it.shown.is_some() && before.registers[register] != *value {
-                let shown = show::untranslated(rules.program, rules.cluster, value).to_lowercase();
-                changed.push((!words.contains(&shown.as_str()), (actor, register)));
+    for (actor, opening) in play.cluster.actors().zip(&play.opening.actors) {
+        for (id, register) in (0..).map(RegisterId).zip(&rules.role(actor).registers) {
+            let value = &world.actors[actor].registers[id];
+            if register.shown.is_some() && opening.registers[id] != *value {
+                let text = show::untranslated(rules.program, rules.cluster, value).to_lowercase();
+                changed.push((words.contains(&text.as_str()), (actor, id)));
             }
         }
     }
-    changed.sort_by_key(|(is_other, _)| *is_other);
-    let readings = changed.iter().filter_map(|(_, value)| {
-        let readings = read(play, world, Meaning::Answer, &[*value]);
-        readings.into_iter().next()
+    changed.sort_by_key(|(is_mentioned, _)| !is_mentioned);
+
+    let conditions = changed.iter().filter_map(|(_, value)| {
+        let conditions = suggest_for_values(play, world, ConditionPurpose::Answer, &[*value]);
+        conditions.into_iter().next()
     });
-    readings.take(READINGS_MAX).collect()
+    conditions.take(CONDITIONS_MAX).collect()
 }
 
-/// The maximum number of readings that are offered.
-const READINGS_MAX: usize = 6;
-
-/// The ways to read these values of a world in which a scene may be, the most likely first.
-pub fn read(
-    play: &Play,
-    world: &World,
-    meaning: Meaning,
-    values: &[(ActorId, RegisterId)],
-) -> Vec<Reading> {
-    let rules = play.rules();
-    let Ok(first) = World::first(rules) else {
-        return Vec::new();
-    };
-    // A claim is about anybody, and the answer to a question about what has happened here.
-    let Readings {
-        of_everybody,
-        of_some,
-        of_these,
-    } = suggest::readings(rules, &first, world, values);
-    let mut readings = match meaning {
-        Meaning::Answer => [of_everybody, of_these, of_some],
-        _ => [of_everybody, of_some, of_these],
-    }
-    .concat();
-    let mut known = BTreeSet::new();
-    readings.retain(|it| known.insert(it.holds.clone()));
-    readings.truncate(3 * READINGS_MAX);
-    // Some values cannot be compared in the language.
-    while let Err(mistakes) = written(rules.program, &readings) {
-        let is_wrong = |text: &String| mistakes.iter().any(|it| it.place.source.text == *text);
-        let before = readings.len();
-        readings.retain(|it| !is_wrong(&it.holds) && !is_wrong(&it.fails));
-        if readings.len() == before {
-            return Vec::new();
-        }
-    }
-    readings.truncate(READINGS_MAX);
-    readings
-}
-
-/// Reads the conditions of all readings.
-fn written(program: &Program, readings: &[Reading]) -> Result<Vec<Claim>, Diagnostics> {
-    let texts: Vec<(&str, Place)> = readings
+/// Type-checks conditions and their negations. Each is a source of its own, so that an error shows
+/// which one it belongs to.
+fn check_conditions(program: &Program, conditions: &[Condition]) -> Result<(), Diagnostics> {
+    let texts: Vec<(&str, Place)> = conditions
         .iter()
-        .flat_map(|it| [&it.holds, &it.fails])
-        .map(|text| {
-            let source = Source::new("", text.as_str());
-            (text.as_str(), source.place(0..text.len()))
-        })
+        .flat_map(|condition| [&*condition.expression, &*condition.negation])
+        .map(|text| (text, Source::new("", text).place(0..text.len())))
         .collect();
-    protocol::conditions(program, &texts)
+    protocol::conditions(program, &texts).map(drop)
 }
 
-/// Adds a claim to the end of the protocol of a page.
-///
-/// # Errors
-///
-/// If the deck could no longer be built, or a search finds out at once that the claim is false.
-pub fn mean(deck: &Inputs, meant: &Meant) -> Result<Changed, Refusal> {
-    let content = content(deck);
-    let (scene, play) = on_page(&content, &meant.page).ok_or_else(nothing)?;
-    // What only a scene without some line can show must not happen in the protocol.
-    let meaning = match meant.meaning {
-        Meaning::Goal if meant.is_shown && !play.is_whole() => Meaning::Never,
-        meaning => meaning,
-    };
-
-    let (name, file, text) = with_claim(deck, play, &meant.reading, meaning)?;
-    let mut place = format!("{file}, {name}");
-    let mut after = deck.clone();
-    after.content.files.insert(file, text);
-
-    let mut shown = scene.name.clone();
-    if meant.is_shown && has_run(scene) {
-        let (copy, scenes) = append_scene(deck, &scene.place.source, &scene.name, &RUN_KEYS)?;
-        let title = capitalized(&meant.reading.words);
-        let table = insert_slide(deck, &meant.page, copy.clone(), title)?;
-        let files = &mut after.content.files;
-        files.extend([table, (SCENES.to_string(), scenes)]);
-        place += ", and a new slide after this one";
-        shown = copy;
+impl Edit for AddClaimRequest {
+    fn page(&self) -> Option<&str> {
+        Some(&self.page)
     }
 
-    // Where readers deliver the messages, they are dared to get there.
-    let is_dare =
-        matches!(meaning, Meaning::Goal) && play.drive.is_network() && play.find.is_none();
-    if meant.is_shown || is_dare {
-        let key = if meant.is_shown { "find" } else { "dare" };
-        let keys: &[&str] = &["scene", &shown, key];
-        let scenes = with_keys(&after, SCENES, &[(keys, KeyValue::Text(name))])?;
-        after.content.files.insert(SCENES.to_string(), scenes);
-    }
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<Outcome, EditError> {
+        let (scene, play) = deck.find_playing_scene(&self.page)?;
+        // A scene that leaves out a line shows what the whole protocol prevents.
+        let purpose = match self.purpose {
+            ConditionPurpose::Goal if self.show_run && !play.is_whole() => ConditionPurpose::Never,
+            purpose => purpose,
+        };
+        let claim = append_claim(transaction, &play.whole, &self.condition, purpose)?;
+        let file = path_in_deck(&transaction.inputs().content, &play.whole.source.path);
+        let mut label = format!("{file}, {claim}");
 
-    let mut files = after.content.files;
-    files.retain(|file, bytes| deck.content.files.get(file) != Some(bytes));
-    let changed = checked(deck, &meant.page, files, place)?;
-    proven(deck, &shown, changed)
+        let mut target = scene.name.clone();
+        if self.show_run && has_run_keys(scene) {
+            let omitted = SceneKey::names_where(SceneKey::describes_run);
+            target = append_scene_copy(transaction, &scene.place.source, &scene.name, &omitted)?;
+            let title = capitalized(&self.condition.description);
+            insert_scene_slide(transaction, deck, &self.page, target.clone(), title)?;
+            label += ", and a new slide after this one";
+        }
+
+        // Where readers deliver the messages, a goal becomes their dare.
+        let is_dare =
+            purpose == ConditionPurpose::Goal && play.drive.is_network() && play.find.is_none();
+        if self.show_run {
+            transaction.set_scene_key(&target, SceneKey::Find, &KeyValue::Text(claim))?;
+        } else if is_dare {
+            transaction.set_scene_key(&target, SceneKey::Dare, &KeyValue::Text(claim))?;
+        }
+
+        Ok(Outcome {
+            scene_to_search: Some(target),
+            ..Outcome::new(label)
+        })
+    }
 }
 
-/// The keys with which a scene tells a run, or asks about one.
-const RUN_KEYS: [&str; 6] = ["story", "demo", "find", "guess", "dare", "never"];
-
-/// Whether another run would replace something that the author of a scene has written.
-fn has_run(scene: &Scene) -> bool {
+/// Whether showing another run would replace something that the author has written.
+fn has_run_keys(scene: &Scene) -> bool {
     strings(&scene.place.source).iter().any(|string| {
         matches!(&string.keys[..], [table, name, key, ..]
-            if table == "scene" && *name == scene.name && RUN_KEYS.contains(&key.as_str()))
+            if table == "scene" && *name == scene.name
+                && SceneKey::from_name(key).is_some_and(SceneKey::describes_run))
     })
 }
 
-/// The protocol of a scene after a claim has been added to its end: the name of the claim, the
-/// file, and its contents.
-pub(super) fn with_claim(
-    deck: &Inputs,
-    play: &Play,
-    reading: &Reading,
-    meaning: Meaning,
-) -> Result<(String, String, Vec<u8>), Refusal> {
-    let file = file_in(&deck.content, &play.whole.source.path).to_string();
-    let text = &source(deck, &file)?.text;
-    let Reading {
-        words,
+/// Appends a claim about `condition` to the file of a protocol. Returns the name of the claim.
+pub(super) fn append_claim(
+    transaction: &mut Transaction<'_>,
+    program: &Program,
+    condition: &Condition,
+    purpose: ConditionPurpose,
+) -> Result<String, EditError> {
+    let Condition {
+        description,
         say,
-        holds,
-        fails,
-    } = reading;
-
-    let name = name_of(&play.whole, words, meaning);
-    // The page begins the name of an actor with a capital letter.
+        expression,
+        negation,
+    } = condition;
+    let name = choose_claim_name(program, description, purpose);
+    // A placeholder has to keep its case. The page capitalizes the name that replaces it.
     let say = if say.starts_with('{') {
-        say.clone()
+        protocol::as_text(say)
     } else {
-        capitalized(say)
+        protocol::as_text(&capitalized(say))
     };
-    let say = protocol::as_text(&say);
 
-    let claim = match meaning {
-        Meaning::Never => format!("invariant {name}\n    {fails}\n    say \"{say}.\"\n"),
-        Meaning::Possible => format!("possible {name}\n    {holds}\n"),
-        Meaning::Goal | Meaning::Answer => {
-            format!("goal {name}\n    {holds}\n    say \"{say}.\"\n")
+    let claim = match purpose {
+        ConditionPurpose::Never => {
+            format!("invariant {name}\n    {negation}\n    say \"{say}.\"\n")
+        }
+        ConditionPurpose::Possible => format!("possible {name}\n    {expression}\n"),
+        ConditionPurpose::Goal | ConditionPurpose::Answer => {
+            format!("goal {name}\n    {expression}\n    say \"{say}.\"\n")
         }
     };
 
+    let file = path_in_deck(&transaction.inputs().content, &program.source.path);
+    let text = &transaction.read_text(file)?.text;
     let gap = if text.ends_with('\n') { "\n" } else { "\n\n" };
-    let edit = (text.len()..text.len(), format!("{gap}{claim}"));
-    let edited = in_text(deck, &file, &[edit])?;
-    Ok((name, file, edited))
+    transaction.edit_text(file, &[(text.len()..text.len(), format!("{gap}{claim}"))])?;
+    Ok(name)
 }
 
-/// The maximum number of words in the name of a claim.
-const NAME_WORDS_MAX: usize = 5;
-/// Words that say little in a name.
-const SMALL_WORDS: [&str; 15] = [
-    "a", "all", "an", "and", "another", "but", "has", "have", "in", "of", "other", "than", "the",
-    "they", "two",
-];
-
-/// A name for a claim that the protocol does not have yet: `never_replicas_differ_balance`.
-fn name_of(program: &Program, words: &str, meaning: Meaning) -> String {
-    let words = words.to_lowercase();
-    let words = words.split(|letter: char| !letter.is_ascii_alphanumeric());
-    let mut all = vec![if matches!(meaning, Meaning::Never) {
-        "never"
-    } else {
-        "once"
+/// Derives an unused name from the description of a condition: `never_replicas_differ_balance`.
+fn choose_claim_name(program: &Program, description: &str, purpose: ConditionPurpose) -> String {
+    let description = description.to_lowercase();
+    let words = description.split(|letter: char| !letter.is_ascii_alphanumeric());
+    let mut parts = vec![match purpose {
+        ConditionPurpose::Never => "never",
+        _ => "once",
     }];
-    for word in words.filter(|word| !word.is_empty() && !SMALL_WORDS.contains(word)) {
-        if all.len() <= NAME_WORDS_MAX && !all.contains(&word) {
-            all.push(word);
+    for word in words.filter(|word| !word.is_empty() && !STOP_WORDS.contains(word)) {
+        if parts.len() <= NAME_WORDS_MAX && !parts.contains(&word) {
+            parts.push(word);
         }
     }
 
-    let mut name = all.join("_");
+    let mut name = parts.join("_");
     while program.claims.iter().any(|claim| claim.name == name) {
         name += "_too";
     }

@@ -1,389 +1,340 @@
-//! Finds the texts that readers see on a page, and where each one is written.
+//! Lists the text fields of a page: the texts that it can show, and where each one is stored.
 //!
-//! A page does not know where its texts come from. It asks for all that it may show, and finds out
-//! which one somebody has clicked by what is shown. So templates need no marks, and pages that are
-//! not being edited contain none of this.
+//! A page does not know where its texts come from. The editor finds the field that was clicked by
+//! comparing rendered texts. So templates and published pages need no markers.
 
-use crate::deck::Deck;
 use crate::deck::code::escaped;
-use crate::deck::markdown;
-use crate::deck::slides::{self, Slide, WrittenSlide};
-use crate::diagnostic::{Diagnostics, Place, any_mistake};
+use crate::deck::columns::SlideColumn;
+use crate::deck::slides::Slide;
+use crate::deck::{Deck, Group, markdown};
+use crate::diagnostic::{Place, any_mistake};
 use crate::protocol;
+use crate::protocol::program::Program;
+use crate::scene::picture_keys::{split_message, split_register};
+use crate::scene::schema::SceneKey;
 use crate::scene::{Scene, describe};
-use crate::site::content;
-use crate::site::{Folder, Inputs};
+use crate::site::Inputs;
 use crate::table::strings::{KeyedString, strings};
 use crate::table::translation::Translation;
-use crate::verify::Searches;
+use crate::workspace::error::EditError;
+use crate::workspace::parsed::{ParsedDeck, path_in_deck};
 use crate::workspace::slice::text;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
-use std::ops::ControlFlow;
 
-/// Where a text is written.
+/// A text that readers or the speaker see, and that the author can change.
+// Scripts outside of this project that edit a watched deck read the renamed fields.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct TextField {
+    /// Where it is stored.
+    #[serde(rename = "spot")]
+    pub location: TextLocation,
+    /// The part of the editor that lists it.
+    pub group: Group,
+    /// Its label in that list.
+    #[serde(rename = "called")]
+    pub label: String,
+    /// The text as the author types it.
+    #[serde(rename = "written")]
+    pub source: String,
+    /// The pieces of HTML in which pages show it. A part in braces stands for any value.
+    pub rendered: Vec<String>,
+    /// If it is the sentence of a beat, the number of that beat, from 1.
+    pub beat: Option<usize>,
+}
+
+/// The place where a text is stored. Offsets count the bytes of the decoded text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "in", rename_all = "lowercase")]
 #[allow(missing_docs, reason = "the names of the fields say it")]
-pub enum Spot {
-    /// In a table: in this row, counted from 0, and in this column.
+pub enum TextLocation {
+    /// A cell of the table of slides. Rows count from 0, without the header.
     Cell {
         file: String,
         row: usize,
         column: String,
     },
-    /// Between quotation marks. The string begins there in its file.
-    Quoted { file: String, at: usize },
-    /// A value of a protocol, which begins there. It may have the same name in other files.
-    Word { file: String, at: usize },
-    /// The name that readers see for a role.
+    /// A string in a TOML file or in a protocol.
+    String { file: String, offset: usize },
+    /// The declaration of a name in a protocol. Changing it renames its uses in all files.
+    Identifier { file: String, offset: usize },
+    /// The display name of a role.
     Role { role: String },
-    /// The name that readers see for an actor.
+    /// The display name of an actor.
     Actor { role: String, number: u8 },
-    /// The translation of a text into a language.
-    Translation { language: String, text: String },
+    /// The translation of a text.
+    Translation { language: String, original: String },
 }
 
-/// Says where a text is written, for people.
-impl fmt::Display for Spot {
+/// Describes the location to the author.
+impl fmt::Display for TextLocation {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        use TextLocation::{Actor, Cell, Identifier, Role, String, Translation};
         match self {
-            Spot::Cell { file, column, .. } => write!(out, "{file}, column {column}"),
-            Spot::Quoted { file, .. } | Spot::Word { file, .. } => out.write_str(file),
-            Spot::Role { role } | Spot::Actor { role, .. } => write!(out, "deck.toml, role.{role}"),
-            Spot::Translation { language, .. } => write!(out, "the translation into {language}"),
+            Cell { file, column, .. } => write!(out, "{file}, column {column}"),
+            String { file, .. } | Identifier { file, .. } => out.write_str(file),
+            Role { role } | Actor { role, .. } => write!(out, "deck.toml, role.{role}"),
+            Translation { language, .. } => write!(out, "the translation into {language}"),
         }
     }
 }
 
-/// A text that readers see, or may see.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Text {
-    /// Where it is written.
-    pub spot: Spot,
-    /// What it is called in a list of texts.
-    pub called: String,
-    /// The text as it is written.
-    pub written: String,
-    /// What pages show, as HTML. Values in braces stand for anything.
-    pub shown: Vec<String>,
+impl TextField {
+    /// Creates a field whose text has no markup.
+    fn from_plain_text(location: TextLocation, group: Group, label: &str, text: &str) -> TextField {
+        TextField {
+            location,
+            group,
+            label: label.to_string(),
+            source: text.to_string(),
+            rendered: vec![escaped(text)],
+            beat: None,
+        }
+    }
 }
 
-/// The columns of the table with texts for readers and for the speaker, and what they are called.
-const COLUMNS: [(&str, &str); 6] = [
-    ("title", "title"),
-    ("headline", "headline"),
-    ("question", "question"),
-    ("subtitle", "text"),
-    ("more", "more"),
-    ("notes", "notes"),
-];
+impl TextLocation {
+    /// Returns its column, if it is a cell.
+    pub fn column(&self) -> Option<SlideColumn> {
+        match self {
+            TextLocation::Cell { column, .. } => SlideColumn::from_name(column),
+            _ => None,
+        }
+    }
 
-/// The texts of a page, which may be in the folder of another language. Those of its slide come
-/// first.
+    fn from_string_span(inputs: &Inputs, span: &Place) -> TextLocation {
+        TextLocation::String {
+            file: path_in_deck(&inputs.content, &span.source.path).to_string(),
+            offset: span.range.start,
+        }
+    }
+}
+
+/// Lists the fields of the page with this file name, those of its slide first. If `deck` is a
+/// translation, the fields are their translations.
 ///
 /// # Errors
 ///
-/// The mistakes that keep the deck from being read.
-pub fn texts(deck: &Inputs, page: &str) -> Result<Vec<Text>, Diagnostics> {
-    let (language, page) = match page.split_once('/') {
-        Some((language, page)) => (Some(language), page),
-        None => (None, page),
-    };
+/// If the deck has errors. Its texts could then not be matched with those on the page, which shows
+/// an earlier version.
+pub fn list_fields(
+    inputs: &Inputs,
+    deck: &ParsedDeck,
+    page: &str,
+) -> Result<Vec<TextField>, EditError> {
+    let valid = deck.content.deck.as_ref();
+    let valid = valid.filter(|_| !any_mistake(&deck.diagnostics));
+    let valid =
+        valid.ok_or_else(|| EditError::from_message("Correct the mistakes in the deck first"))?;
 
-    let deck = &Inputs {
-        searches: Searches::Later,
-        ..deck.clone()
-    };
+    let mut fields = Vec::new();
+    if let Some(slide) = deck.find_slide(page) {
+        let columns = SlideColumn::text_columns().into_iter();
+        fields.extend(columns.filter_map(|column| cell_field(deck, slide, column)));
 
-    let mut diagnostics = Diagnostics::new();
-    let translation = language
-        .and_then(|language| content::translation(&deck.content, language, &mut diagnostics));
-    let files = content::template_files(&deck.templates, &mut Diagnostics::new());
-    let read = content::read(
-        deck,
-        translation.as_ref(),
-        &files,
-        &mut |_| ControlFlow::Continue(()),
-        &mut diagnostics,
-    );
-
-    let Some(own) = read.deck.as_ref().filter(|_| !any_mistake(&diagnostics)) else {
-        return Err(diagnostics);
-    };
-
-    let mut texts = Vec::new();
-    let slide = own.slides.iter().find(|slide| slide.page == page);
-    if let Some(slide) = slide {
-        texts.extend(of_slide(deck, slide));
-        let scene = read
-            .scenes
-            .iter()
-            .find(|it| Some(&it.name) == slide.scene.as_ref());
-        texts.extend(scene.into_iter().flat_map(|scene| of_scene(deck, scene)));
-    }
-    texts.extend(of_deck(deck, own));
-
-    let are_blocks: Vec<bool> = texts.iter().map(is_block).collect();
-    if let Some(translation) = &translation {
-        texts = translated(texts, translation);
-    }
-    // Authors edit lines. If they added one to a text with `<br>`, the others would merge.
-    for (text, _) in texts.iter_mut().zip(are_blocks).filter(|(_, is)| *is) {
-        text.written = markdown::with_newlines(&text.written);
-    }
-    Ok(texts)
-}
-
-/// Whether a text is a cell that can have paragraphs and lists.
-fn is_block(text: &Text) -> bool {
-    let columns = ["subtitle", "more", "notes"];
-    matches!(&text.spot, Spot::Cell { column, .. } if columns.contains(&column.as_str()))
-}
-
-/// The texts in the row of a slide. Empty ones are there, too, because somebody may add them.
-fn of_slide(deck: &Inputs, slide: &Slide) -> Vec<Text> {
-    let file = file_in(&deck.content, &slide.place.source.path);
-    let rows = slides::written(&slide.place.source);
-    let own = rows
-        .into_iter()
-        .find(|it| it.place.range == slide.place.range);
-    let Some(WrittenSlide { row, mut cells, .. }) = own else {
-        return Vec::new();
-    };
-
-    let text = |(column, called): (&str, &str)| {
-        let shown = match column {
-            "title" => &slide.title,
-            "headline" => &slide.headline,
-            "question" => &slide.question,
-            "subtitle" => &slide.caption,
-            "more" => &slide.more,
-            _ => &slide.notes,
-        };
-
-        Text {
-            spot: Spot::Cell {
-                file: file.to_string(),
-                row,
-                column: column.to_string(),
-            },
-            called: called.to_string(),
-            written: cells.remove(column).unwrap_or_default(),
-            shown: vec![shown.html.clone()],
+        if let Some(scene) = deck.find_scene(slide) {
+            fields.extend(scene_fields(inputs, scene));
+            fields.extend(cast_fields(scene));
+            let programs = scene.play.iter().map(|play| &play.whole);
+            fields.extend(programs.flat_map(|program| protocol_fields(inputs, program)));
         }
-    };
+    }
+    fields.extend(settings_fields(inputs, valid));
 
-    COLUMNS.map(text).into()
+    let finish = |field| prepare_for_editing(field, deck.translation.as_ref());
+    Ok(fields.into_iter().map(finish).collect())
 }
 
-/// The texts of a scene, of the roles in it, and of what it plays.
-fn of_scene(deck: &Inputs, scene: &Scene) -> Vec<Text> {
-    let mut texts = Vec::new();
-    let typeset = typeset(scene);
-    for KeyedString { keys, text } in strings(&scene.place.source) {
-        let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
-        let ["scene", name, keys @ ..] = keys.as_slice() else {
-            continue;
-        };
-        let Some(called) = called_in_scene(keys).filter(|_| *name == scene.name) else {
-            continue;
-        };
-        let html = typeset.get(&text.place.range.start);
-        let shown = match (html, keys) {
-            (Some(html), _) => vec![(*html).to_string()],
-            (None, ["messages", _]) => after(": ", &text.value),
-            // A register is written as its name and its value.
-            (None, ["registers", _, nth]) if nth.parse::<usize>().is_ok() => {
-                let parts = text.value.splitn(2, ' ');
-                parts.map(|part| escaped(part.trim())).collect()
-            }
-            _ => vec![escaped(&text.value)],
-        };
-        texts.push(Text {
-            spot: quoted(deck, &text.place),
-            called,
-            written: text.value,
-            shown,
-        });
+/// Finds the field in one text column of the slide on a page.
+pub fn find_cell_field(deck: &ParsedDeck, page: &str, column: SlideColumn) -> Option<TextField> {
+    let field = cell_field(deck, deck.find_slide(page)?, column)?;
+    Some(prepare_for_editing(field, None))
+}
+
+/// Finds the field that was at `location` and had the text `before`, although other edits may have
+/// moved it or changed its text since.
+pub fn relocate_field<'f>(
+    fields: &'f [TextField],
+    location: &TextLocation,
+    before: &str,
+) -> Option<&'f TextField> {
+    let in_place = fields.iter().find(|field| field.location == *location);
+    if in_place.is_some_and(|field| field.source == before) {
+        return in_place;
     }
 
-    texts.extend(roles(scene));
-    if let Some(play) = &scene.play {
-        texts.extend(of_protocol(deck, &play.whole.source.path));
+    // An empty text identifies nothing, and neither does one that occurs twice.
+    let mut same_text = (fields.iter()).filter(|it| !before.is_empty() && it.source == before);
+    match (same_text.next(), same_text.next()) {
+        (Some(moved), None) => Some(moved),
+        _ => in_place,
     }
-    texts
 }
 
-/// The sentences and answers of a scene as HTML, by the place at which they begin.
-fn typeset(scene: &Scene) -> BTreeMap<usize, &str> {
-    let texts = scene.play.iter().flat_map(|play| play.rendered_texts());
-    texts
-        .map(|(source, html)| (source.place.range.start, html))
-        .collect()
-}
-
-/// What a text of a scene is called, by the keys that lead to it. `None` if readers do not see it.
-fn called_in_scene(keys: &[&str]) -> Option<String> {
-    let one_more = |nth: &str| nth.parse::<usize>().map_or(1, |nth| nth + 1);
-    Some(match keys {
-        ["story", nth, "say"] => format!("sentence {}", one_more(nth)),
-        ["guess", nth, "say"] => format!("answer {}", one_more(nth)),
-        ["buttons", nth, "say"] => format!("button {}", one_more(nth)),
-        ["never"] => "if nobody can do it".to_string(),
-        ["endings"] => "how runs end".to_string(),
-        ["cluster", "title"] => "title of the box".to_string(),
-        ["description"] => "the picture in words".to_string(),
-        ["says", who] => format!("what {who} says"),
-        ["names", who] => format!("name of {who}"),
-        ["registers", who, ..] => format!("what {who} holds"),
-        ["messages", nth] => format!("message {}", one_more(nth)),
-        _ => return None,
+/// Returns the field even if the cell is empty or the column is missing, so that it can be filled.
+fn cell_field(deck: &ParsedDeck, slide: &Slide, column: SlideColumn) -> Option<TextField> {
+    let row = deck.find_row(slide)?;
+    let spec = column.spec();
+    Some(TextField {
+        location: TextLocation::Cell {
+            file: deck.table.as_ref()?.file.clone(),
+            row: row.row,
+            column: spec.name.to_string(),
+        },
+        group: spec.group,
+        label: spec.label.to_string(),
+        source: row.cells.get(spec.name).cloned().unwrap_or_default(),
+        rendered: vec![slide.text(column)?.html.clone()],
+        beat: None,
     })
 }
 
-/// What follows a sign in a text, as HTML.
-fn after(sign: &str, text: &str) -> Vec<String> {
-    let after = text.split_once(sign).map(|(_, after)| escaped(after));
-    after.into_iter().collect()
-}
+/// Lists the strings of a scene that the schema marks as texts for readers.
+fn scene_fields(inputs: &Inputs, scene: &Scene) -> Vec<TextField> {
+    let markdown = scene.play.iter().flat_map(|play| play.rendered_texts());
+    let html_by_offset: BTreeMap<usize, &str> = markdown
+        .map(|(source, html)| (source.place.range.start, html))
+        .collect();
 
-/// The names of the roles and of the actors in a scene.
-fn roles(scene: &Scene) -> Vec<Text> {
-    let mut texts = Vec::new();
-
-    for (role, number) in &scene.cast.roles {
-        let called = scene.cast.called.get(role);
-        let one = called.map_or(role, |called| &called.one);
-        texts.push(Text {
-            spot: Spot::Role { role: role.clone() },
-            called: format!("name of a {role}"),
-            written: one.clone(),
-            shown: vec![escaped(&describe::role_name(scene, role, *number))],
-        });
-    }
-    for actor in scene.cast.actors() {
-        let role = scene.cast.role_name(actor).to_string();
-        texts.push(Text {
-            called: format!("name of {}", scene.cast.name(actor)),
-            written: scene.cast.shown(actor),
-            shown: Vec::new(),
-            spot: Spot::Actor {
-                role,
-                number: actor.number,
+    let to_field = |KeyedString { keys, text }: KeyedString| {
+        let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
+        let ["scene", name, key, path @ ..] = keys.as_slice() else {
+            return None;
+        };
+        let key = SceneKey::from_name(key).filter(|_| *name == scene.name)?;
+        let index = path.first().and_then(|index| index.parse::<usize>().ok());
+        Some(TextField {
+            location: TextLocation::from_string_span(inputs, &text.place),
+            group: key.spec().group,
+            label: key.text_label(path)?,
+            rendered: match html_by_offset.get(&text.place.range.start) {
+                Some(html) => vec![(*html).to_string()],
+                None => render_plain_string(key, path, &text.value),
             },
-        });
-    }
-    texts
-}
-
-/// The texts of a protocol for its readers, and the values that its registers hold.
-fn of_protocol(deck: &Inputs, path: &str) -> Vec<Text> {
-    let file = file_in(&deck.content, path);
-    let Some(source) = text(deck, file) else {
-        return Vec::new();
+            source: text.value,
+            beat: index.filter(|_| key == SceneKey::Story).map(|it| it + 1),
+        })
     };
+    let strings = strings(&scene.place.source).into_iter();
+    strings.filter_map(to_field).collect()
+}
 
-    let quoted = protocol::texts(&source)
-        .into_iter()
-        .map(|(range, text)| Text {
-            spot: Spot::Quoted {
-                file: file.to_string(),
-                at: range.start,
-            },
-            called: "protocol".to_string(),
-            shown: vec![escaped(&text)],
-            written: text,
-        });
+/// Returns the pieces in which a picture shows a string without Markdown.
+fn render_plain_string(key: SceneKey, path: &[&str], text: &str) -> Vec<String> {
+    let pieces = match (key, path) {
+        (SceneKey::Messages, _) => split_message(text).map(|[_, _, label]| vec![label]),
+        // In a list, the string has the name of the register as well. In a table, the key has.
+        (SceneKey::Registers, [_, index]) if index.parse::<usize>().is_ok() => {
+            split_register(text).map(|(name, value)| vec![name.trim(), value.trim()])
+        }
+        _ => None,
+    };
+    let pieces = pieces.unwrap_or_else(|| vec![text]);
+    pieces.into_iter().map(escaped).collect()
+}
 
-    let names = protocol::names(&source);
-    let names = names
-        .iter()
-        .filter(|one| ["register", "word"].contains(&one.kind));
-    let words = names.filter(|one| one.range == one.declared).map(|word| {
-        let name = source.text[word.range.clone()].replace('_', " ");
-        Text {
-            spot: Spot::Word {
-                file: file.to_string(),
-                at: word.range.start,
-            },
-            called: match word.kind {
-                "word" => "value".to_string(),
-                kind => kind.to_string(),
-            },
-            shown: vec![escaped(&name)],
-            written: name,
+/// Lists the display names of the roles and actors in a scene.
+fn cast_fields(scene: &Scene) -> Vec<TextField> {
+    let cast = &scene.cast;
+    let roles = cast.roles.iter().map(|(role, count)| {
+        let location = TextLocation::Role { role: role.clone() };
+        let name = cast.called.get(role).map_or(role, |names| &names.one);
+        let label = format!("name of a {role}");
+        TextField {
+            rendered: vec![escaped(&describe::role_name(scene, role, *count))],
+            ..TextField::from_plain_text(location, Group::Picture, &label, name)
         }
     });
 
-    quoted.chain(words).collect()
+    let actors = cast.actors().map(|actor| {
+        let location = TextLocation::Actor {
+            role: cast.role_name(actor).to_string(),
+            number: actor.number,
+        };
+        let label = format!("name of {}", cast.name(actor));
+        TextField {
+            // The editor finds the badge of an actor by its location.
+            rendered: Vec::new(),
+            ..TextField::from_plain_text(location, Group::Picture, &label, &cast.shown(actor))
+        }
+    });
+    roles.chain(actors).collect()
 }
 
-/// The texts of `deck.toml`, except the names of roles.
-fn of_deck(deck: &Inputs, own: &Deck) -> Vec<Text> {
-    let Some(source) = text(deck, "deck.toml") else {
+/// Lists the strings of a protocol, and the names of its registers and values.
+fn protocol_fields(inputs: &Inputs, program: &Program) -> Vec<TextField> {
+    // The source of a translated program has other strings, so the file is read again.
+    let file = path_in_deck(&inputs.content, &program.source.path);
+    let Some(source) = text(inputs, file) else {
         return Vec::new();
     };
 
-    let mut texts = Vec::new();
-    for KeyedString { keys, text } in strings(&source) {
-        let called = match keys[0].as_str() {
-            "title" => "title of the deck",
-            "description" => "what the deck is about",
-            "author" => "author",
-            "footer" => "line on every slide",
-            _ => continue,
-        };
+    let strings = protocol::texts(&source).into_iter().map(|(range, text)| {
+        let location = TextLocation::from_string_span(inputs, &source.place(range));
+        TextField::from_plain_text(location, Group::Protocol, "protocol", &text)
+    });
 
-        let shown = if called == "line on every slide" {
-            own.footer.html.clone()
-        } else {
-            escaped(&text.value)
+    let names = protocol::names(&source).into_iter();
+    let declarations = names.filter(|name| name.range == name.declared);
+    let identifiers = declarations.filter_map(|name| {
+        let label = match name.kind {
+            "register" => "register",
+            "word" => "value",
+            _ => return None,
         };
-
-        texts.push(Text {
-            spot: quoted(deck, &text.place),
-            called: called.to_string(),
-            written: text.value,
-            shown: vec![shown],
-        });
-    }
-    texts
+        let location = TextLocation::Identifier {
+            file: file.to_string(),
+            offset: name.range.start,
+        };
+        let text = source.text[name.range].replace('_', " ");
+        let field = TextField::from_plain_text(location, Group::Protocol, label, &text);
+        Some(field)
+    });
+    strings.chain(identifiers).collect()
 }
 
-/// The same texts, to be translated where they stand.
-fn translated(texts: Vec<Text>, translation: &Translation) -> Vec<Text> {
-    texts
-        .into_iter()
-        .map(|mut text| {
-            let own = translation.known(&text.written).unwrap_or_default();
-            text.shown.push(escaped(own));
-            Text {
-                called: format!("{}: {}", text.called, text.written),
-                written: own.to_string(),
-                shown: text.shown,
-                spot: Spot::Translation {
-                    language: translation.language.clone(),
-                    text: text.written,
-                },
-            }
+/// Lists the texts of `deck.toml`, except the names of roles.
+fn settings_fields(inputs: &Inputs, deck: &Deck) -> Vec<TextField> {
+    let to_field = |KeyedString { keys, text }: KeyedString| {
+        let (label, html) = match keys[0].as_str() {
+            "title" => ("title of the deck", escaped(&text.value)),
+            "description" => ("what the deck is about", escaped(&text.value)),
+            "author" => ("author", escaped(&text.value)),
+            "footer" => ("line on every slide", deck.footer.html.clone()),
+            _ => return None,
+        };
+        let location = TextLocation::from_string_span(inputs, &text.place);
+        Some(TextField {
+            rendered: vec![html],
+            ..TextField::from_plain_text(location, Group::Deck, label, &text.value)
         })
-        .collect()
+    };
+    let strings = text(inputs, "deck.toml").map_or(Vec::new(), |source| strings(&source));
+    strings.into_iter().filter_map(to_field).collect()
 }
 
-/// The string at this place.
-fn quoted(deck: &Inputs, place: &Place) -> Spot {
-    Spot::Quoted {
-        file: file_in(&deck.content, &place.source.path).to_string(),
-        at: place.range.start,
+/// Redirects a field to its translation, if there is one, and turns `<br>` into line breaks.
+fn prepare_for_editing(mut field: TextField, translation: Option<&Translation>) -> TextField {
+    let is_block = field
+        .location
+        .column()
+        .is_some_and(SlideColumn::is_block_text);
+    if let Some(translation) = translation {
+        let original = field.source;
+        field.source = translation.known(&original).unwrap_or_default().to_string();
+        field.rendered.push(escaped(&field.source));
+        field.label = format!("{}: {original}", field.label);
+        field.location = TextLocation::Translation {
+            language: translation.language.clone(),
+            original,
+        };
     }
-}
-
-/// The name of a file in its deck, from its path in messages.
-pub fn file_in<'p>(content: &Folder, path: &'p str) -> &'p str {
-    let rest = path.strip_prefix(content.name.as_str());
-    rest.and_then(|rest| rest.strip_prefix('/')).unwrap_or(path)
+    // Authors edit lines. If they added one to a text with `<br>`, the others would merge.
+    if is_block {
+        field.source = markdown::with_newlines(&field.source);
+    }
+    field
 }

@@ -1,12 +1,69 @@
-//! Turns the requests of the slide editor into changes of the files of a deck.
+//! The edits that an author can make, and the queries that prepare them.
+//!
+//! An edit only patches files. Parsing, validation, writing and undo are the same for all edits.
 
 pub mod claims;
 pub mod fields;
-pub(crate) mod model_check;
+pub mod image;
+pub mod model_check;
 pub mod picture;
 pub mod question;
 pub mod shortest_path;
 pub mod slides;
 pub mod story;
 pub mod suggest;
+mod template;
 pub mod text;
+
+use crate::simulation::world::World;
+use crate::workspace::error::EditError;
+use crate::workspace::parsed::ParsedDeck;
+use crate::workspace::transaction::Transaction;
+
+/// A request that changes the files of a deck.
+pub trait Edit {
+    /// Returns the path of the page on which the edit was made, if it is about a page.
+    fn page(&self) -> Option<&str>;
+
+    /// Whether the edit changes the translation if its page is in another language.
+    fn is_translatable(&self) -> bool {
+        false
+    }
+
+    /// Patches the files. `deck` is their parsed form from before the transaction.
+    ///
+    /// # Errors
+    ///
+    /// If the edit does not fit the deck. Patches that were already made are then rolled back.
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<Outcome, EditError>;
+}
+
+/// Describes an applied edit, for its author and for validation.
+pub struct Outcome {
+    /// Tells the author where the edit is: `slides.tsv, column title`.
+    pub label: String,
+    /// A scene whose claims or possible runs have changed. It is searched while the author waits.
+    pub scene_to_search: Option<String>,
+    /// The state in which the slide of the page has to open.
+    pub expected_opening: Option<World>,
+}
+
+impl Outcome {
+    /// Creates the outcome of an edit that only has to leave the deck without new errors.
+    pub fn new(label: impl Into<String>) -> Outcome {
+        Outcome {
+            label: label.into(),
+            scene_to_search: None,
+            expected_opening: None,
+        }
+    }
+
+    /// The same for an edit to the keys of a scene.
+    pub fn from_scene_name(scene: &str) -> Outcome {
+        Outcome::new(format!("scenes.toml, scene.{scene}"))
+    }
+}

@@ -1,53 +1,47 @@
-//! Searches a scene and its protocol while an author waits.
+//! Searches one scene and its protocol while an author waits.
 
-use crate::diagnostic::{Diagnostics, Severity};
+use crate::deck::image::is_image;
+use crate::diagnostic::Diagnostics;
 use crate::scene::Scene;
 use crate::site::{self, Inputs, Progress};
 use crate::verify::Searches;
 use crate::verify::session::News;
-use crate::workspace::edit::text::{Changed, Refusal, mistake};
 use crate::workspace::slice::{SCENES, all_scenes, near, text};
+use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
-/// The maximum number of states in one search. More take longer than an author wants to wait.
+/// The maximum number of states in one search. More take longer than an author wants to wait; the
+/// next build finishes the search in the background.
 const STATES_MAX: u64 = 300_000;
 
-/// A change of a deck, unless a search finds out at once that a scene or its protocol is then
-/// wrong.
-///
-/// # Errors
-///
-/// What is wrong, if it was not before.
-pub(super) fn proven(deck: &Inputs, name: &str, changed: Changed) -> Result<Changed, Refusal> {
-    let mut after = deck.clone();
-    after.content.files.extend(changed.files.clone());
-    let (_, mut mistakes) = search(&after, name);
-    mistakes.retain(|it| it.severity == Severity::Mistake);
-    if !mistakes.is_empty() {
-        let (_, known) = search(deck, name);
-        mistakes.retain(|new| !known.iter().any(|it| it.message == new.message));
-    }
-    if mistakes.is_empty() {
-        return Ok(changed);
-    }
-    Err(Refusal::Mistakes(mistakes.iter().map(mistake).collect()))
-}
-
-/// Searches a scene, and reads it with what has been found. Returns the mistakes, too.
-pub(super) fn search(deck: &Inputs, name: &str) -> (Option<Scene>, Diagnostics) {
-    let scenes = text(deck, SCENES).map_or(String::new(), |source| source.text.clone());
+/// Searches a scene. Returns it with the results, and the diagnostics. `inputs` is unchanged
+/// afterwards; it only lends its images.
+pub fn search_scene(inputs: &mut Inputs, name: &str) -> (Option<Scene>, Diagnostics) {
+    let scenes = text(inputs, SCENES).map_or(String::new(), |source| source.text.clone());
     let range = all_scenes(&scenes).into_iter().find(|(it, _)| *it == name);
-    let mut near = near(deck, SCENES, range.map_or(0, |(_, range)| range.start));
-    near.searches = Searches::Now;
 
-    let mut mistakes = Diagnostics::new();
+    // The sentences of a story can show images, so the slice needs them. Moving is cheaper than
+    // copying.
+    let mut images = take_images(inputs);
+    let mut slice = near(inputs, SCENES, range.map_or(0, |(_, range)| range.start));
+    slice.content.files.append(&mut images);
+    slice.searches = Searches::Now;
+
+    let mut diagnostics = Diagnostics::new();
     let mut on_progress = |progress: Progress<'_>| match progress {
         Progress::Searches(News::Search { states, .. }) if states > STATES_MAX => {
             ControlFlow::Break(())
         }
         _ => ControlFlow::Continue(()),
     };
-    let content = site::read_content(&near, &mut on_progress, &mut mistakes);
+    let content = site::read_content(&slice, &mut on_progress, &mut diagnostics);
+    inputs.content.files.append(&mut take_images(&mut slice));
+
     let mut scenes = content.scenes.into_iter();
-    (scenes.find(|scene| scene.name == name), mistakes)
+    (scenes.find(|scene| scene.name == name), diagnostics)
+}
+
+fn take_images(inputs: &mut Inputs) -> BTreeMap<String, Vec<u8>> {
+    let files = &mut inputs.content.files;
+    files.extract_if(.., |name, _| is_image(name)).collect()
 }

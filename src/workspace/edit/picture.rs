@@ -1,99 +1,134 @@
-//! Lists what an author can decide about a picture beside it: who takes part, how they look, and
-//! what readers may do to them. A decision is another value of a key, written where it belongs.
+//! Lists and changes the settings of a picture: its cast, their looks, and what readers may do.
 
 use crate::draw::look;
-use crate::scene::Scene;
 use crate::simulation::fault::FAULTS;
 use crate::site::Inputs;
 use crate::table::strings::{KeyValue, strings};
-use crate::workspace::edit::model_check::proven;
-use crate::workspace::edit::story::{content, nothing, on_page};
-use crate::workspace::edit::text::{Changed, Refusal, checked, with_keys};
+use crate::workspace::edit::{Edit, Outcome};
+use crate::workspace::error::EditError;
+use crate::workspace::parsed::ParsedDeck;
 use crate::workspace::slice::{SCENES, text};
-use serde::Deserialize;
-use serde_json::{Value, json};
-use std::collections::BTreeMap;
+use crate::workspace::transaction::Transaction;
+use serde::{Deserialize, Serialize};
 
-/// Another value of something that a picture depends on.
+/// A request to set or remove a key of the scene on a page, or of a role in `deck.toml`.
 #[derive(Debug, Deserialize)]
-pub struct Decision {
-    /// The page.
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SetKeyRequest {
+    /// The path of the page.
     pub page: String,
-    /// The role that it is about; empty if it is about the whole scene.
-    pub role: String,
-    /// The keys that lead to it in the table of the role or of the scene.
+    /// The role. Without one, the key belongs to the scene.
+    pub role: Option<String>,
+    /// The path of the key within the table of the role or the scene: `["cast", "client"]`.
     pub keys: Vec<String>,
-    /// Its value from now on.
+    /// The new value; `null` removes the key.
+    #[cfg_attr(test, ts(type = "boolean | number | string | string[] | null"))]
     pub value: KeyValue,
 }
 
-/// What can be decided about the picture of a page, and how it is now.
-pub fn listed(deck: &Inputs, page: &str) -> Value {
-    let content = content(deck);
-    let Some((scene, play)) = on_page(&content, page) else {
-        return Value::Null;
-    };
+/// The current settings of a picture, and the values to choose from.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct PictureSettings {
+    /// The cast.
+    pub roles: Vec<CastRole>,
+    /// All faults, and whether readers may cause them.
+    pub faults: Vec<Toggle>,
+    /// All labelled lines of the protocol, and whether readers may strike them out.
+    pub switches: Vec<Toggle>,
+    /// The colours that a role can have.
+    pub colours: Vec<&'static str>,
+    /// The shapes that a role can have.
+    pub shapes: Vec<&'static str>,
+}
 
-    let settings = text(deck, "deck.toml").map_or(Vec::new(), |source| strings(&source));
-    let roles = scene.cast.roles.iter().map(|(name, number)| {
-        let called = scene.cast.called.get(name).map_or(name, |it| &it.one);
-        let written = |key: &str| {
-            let keys = ["role", name, key];
-            settings
-                .iter()
-                .find(|it| it.keys == keys)
-                .map(|it| &it.text.value)
+/// A role in the cast of a scene.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct CastRole {
+    /// Its name in the protocol.
+    pub name: String,
+    /// The name that readers see.
+    pub label: String,
+    /// The number of its actors.
+    pub count: u8,
+    /// Its colour, if `deck.toml` sets one.
+    pub colour: Option<String>,
+    /// Its shape, if `deck.toml` sets one.
+    pub shape: Option<String>,
+}
+
+/// An option that is on or off.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Toggle {
+    /// Its name in `scenes.toml`.
+    pub name: String,
+    /// Whether the scene lists it.
+    pub is_on: bool,
+}
+
+/// Returns the settings of the picture on a page, if it has a protocol.
+pub fn list_settings(inputs: &Inputs, deck: &ParsedDeck, page: &str) -> Option<PictureSettings> {
+    let (scene, play) = deck.find_playing_scene(page).ok()?;
+
+    let settings = text(inputs, "deck.toml").map_or(Vec::new(), |source| strings(&source));
+    let roles = scene.cast.roles.iter().map(|(name, count)| {
+        let setting = |key: &str| {
+            let string = settings.iter().find(|it| it.keys == ["role", name, key]);
+            string.map(|string| string.text.value.clone())
         };
-
-        let (colour, shape) = (written("colour"), written("shape"));
-        json!({
-            "name": name, "called": called, "number": number, "colour": colour, "shape": shape,
-        })
+        let label = scene.cast.called.get(name).map_or(name, |it| &it.one);
+        CastRole {
+            name: name.clone(),
+            label: label.clone(),
+            count: *count,
+            colour: setting("colour"),
+            shape: setting("shape"),
+        }
     });
 
-    let faults = FAULTS
-        .iter()
-        .map(|row| json!({ "name": row.name, "is_on": play.faults.has(row.fault) }));
+    let faults = FAULTS.iter().map(|row| Toggle {
+        name: row.name.to_string(),
+        is_on: play.faults.has(row.fault),
+    });
+    let switches = play.whole.labels.iter().map(|label| Toggle {
+        name: label.clone(),
+        is_on: play.switchable().any(|switchable| switchable == label),
+    });
 
-    let switchable: Vec<&String> = play.switchable().collect();
-    let lines = play
-        .whole
-        .labels
-        .iter()
-        .map(|label| json!({ "name": label, "is_on": switchable.contains(&label) }));
-
-    json!({
-        "roles": roles.collect::<Vec<_>>(),
-        "faults": faults.collect::<Vec<_>>(),
-        "switches": lines.collect::<Vec<_>>(),
-        "colours": look::COLOURS,
-        "shapes": look::SHAPES.map(|(name, _)| name),
+    Some(PictureSettings {
+        roles: roles.collect(),
+        faults: faults.collect(),
+        switches: switches.collect(),
+        colours: look::COLOURS.to_vec(),
+        shapes: look::SHAPES.iter().map(|(name, _)| *name).collect(),
     })
 }
 
-/// Writes a decision.
-///
-/// # Errors
-///
-/// If the deck could no longer be built.
-pub fn decide(deck: &Inputs, decision: &Decision) -> Result<Changed, Refusal> {
-    let content = content(deck);
-    let scene: &Scene = on_page(&content, &decision.page)
-        .map(|(scene, _)| scene)
-        .ok_or_else(nothing)?;
-    let (file, table) = match decision.role.as_str() {
-        "" => (SCENES, ["scene", &scene.name]),
-        role => ("deck.toml", ["role", role]),
-    };
-    let keys = decision.keys.iter().map(String::as_str);
-    let keys: Vec<&str> = table.into_iter().chain(keys).collect();
-    let text = with_keys(deck, file, &[(&keys, decision.value.clone())])?;
-    let files = BTreeMap::from([(file.to_string(), text)]);
-    let place = format!("{file}, {}", keys.join("."));
-    let changed = checked(deck, &decision.page, files, place)?;
-    if decision.role.is_empty() {
-        proven(deck, &scene.name, changed)
-    } else {
-        Ok(changed)
+impl Edit for SetKeyRequest {
+    fn page(&self) -> Option<&str> {
+        Some(&self.page)
+    }
+
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<Outcome, EditError> {
+        let (scene, _) = deck.find_playing_scene(&self.page)?;
+        let (file, table) = match &self.role {
+            None => (SCENES, ["scene", &scene.name]),
+            Some(role) => ("deck.toml", ["role", role]),
+        };
+        let keys = self.keys.iter().map(String::as_str);
+        let path: Vec<&str> = table.into_iter().chain(keys).collect();
+        transaction.set_key(file, &path, &self.value)?;
+
+        Ok(Outcome {
+            // The look of a role changes no run.
+            scene_to_search: self.role.is_none().then(|| scene.name.clone()),
+            ..Outcome::new(format!("{file}, {}", path.join(".")))
+        })
     }
 }

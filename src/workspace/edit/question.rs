@@ -1,74 +1,71 @@
-//! Turns what an author asks about a run into the question of its slide.
+//! Gives a slide a question about a run, with its answers.
 
+use crate::deck::columns::SlideColumn;
 use crate::scene::record::linked;
-use crate::site::Inputs;
+use crate::scene::schema::SceneKey;
 use crate::table::strings::KeyValue;
-use crate::workspace::edit::fields::{Spot, texts};
-use crate::workspace::edit::story::{Recorded, content, nothing, on_page, tell};
-use crate::workspace::edit::text::{Changed, Refusal, checked, with_keys, written_at};
-use crate::workspace::slice::SCENES;
+use crate::workspace::edit::fields::find_cell_field;
+use crate::workspace::edit::story::write_run_as_story;
+use crate::workspace::edit::text::write_field;
+use crate::workspace::edit::{Edit, Outcome};
+use crate::workspace::error::EditError;
+use crate::workspace::parsed::ParsedDeck;
+use crate::workspace::transaction::Transaction;
 use serde::Deserialize;
-use std::collections::BTreeMap;
 
-/// A question that readers answer before they see the run.
+/// A request to set the question that readers answer before they see a run.
 #[derive(Debug, Deserialize)]
-pub struct Question {
-    /// The page.
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SetQuestionRequest {
+    /// The path of the page.
     pub page: String,
-    /// The end of its address, which holds the run.
+    /// The fragment of its URL, which holds the run. Unless that is the story, it replaces it.
     pub run: String,
     /// The question, in Markdown.
     pub question: String,
-    /// The answers.
+    /// The answers, in Markdown.
     pub answers: Vec<String>,
-    /// The position of the right one.
+    /// The index of the right answer.
     pub right: usize,
     /// The condition that makes it right at the end of the run. Empty if the question is about an
     /// idea.
     pub when: String,
 }
 
-/// Gives a slide a question. A run that somebody has played becomes its story.
-///
-/// # Errors
-///
-/// If the deck could no longer be built, such as when several answers are right.
-pub fn put(deck: &Inputs, asked: &Question) -> Result<Changed, Refusal> {
-    let content = content(deck);
-    let (scene, play) = on_page(&content, &asked.page).ok_or_else(nothing)?;
-    let mut files = BTreeMap::new();
-    if !linked(play, &asked.run).is_told() {
-        let recorded = Recorded {
-            page: asked.page.clone(),
-            run: asked.run.clone(),
-            sentences: None,
-        };
-        files = tell(deck, &recorded)?.files;
+impl Edit for SetQuestionRequest {
+    fn page(&self) -> Option<&str> {
+        Some(&self.page)
     }
-    let mut after = deck.clone();
-    after.content.files.extend(files.clone());
 
-    let answers = asked.answers.iter().enumerate().map(|(nth, say)| {
-        let say = ("say".to_string(), KeyValue::Text(say.clone()));
-        let right = match asked.when.as_str() {
-            "" => ("right", KeyValue::Truth(true)),
-            when => ("when", KeyValue::Text(when.to_string())),
-        };
-        let right = (nth == asked.right).then_some((right.0.to_string(), right.1));
-        [say].into_iter().chain(right).collect()
-    });
-    let keys: &[&str] = &["scene", &scene.name, "guess"];
-    let guess = KeyValue::Tables(answers.collect());
-    let scenes = with_keys(&after, SCENES, &[(keys, guess)])?;
-    files.insert(SCENES.to_string(), scenes);
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<Outcome, EditError> {
+        let (scene, play) = deck.find_playing_scene(&self.page)?;
+        if !linked(play, &self.run).is_told() {
+            write_run_as_story(transaction, scene, play, &self.run, None)?;
+        }
+        transaction.set_scene_key(&scene.name, SceneKey::Guess, &self.answers_as_toml())?;
 
-    // The question stands on the slide, and the headline comes with the answer.
-    let now = texts(deck, &asked.page).unwrap_or_default();
-    let is_question =
-        |spot: &Spot| matches!(spot, Spot::Cell { column, .. } if column == "question");
-    if let Some(text) = now.iter().find(|text| is_question(&text.spot)) {
-        files.extend(written_at(deck, &now, &text.spot, &asked.question)?);
+        if let Some(field) = find_cell_field(deck, &self.page, SlideColumn::Question) {
+            write_field(transaction, &[], &field.location, &self.question)?;
+        }
+        Ok(Outcome::from_scene_name(&scene.name))
     }
-    let place = format!("scenes.toml, scene.{}", scene.name);
-    checked(deck, &asked.page, files, place)
+}
+
+impl SetQuestionRequest {
+    fn answers_as_toml(&self) -> KeyValue {
+        let mark = match self.when.as_str() {
+            "" => ("right".to_string(), KeyValue::Truth(true)),
+            when => ("when".to_string(), KeyValue::Text(when.to_string())),
+        };
+        let tables = self.answers.iter().enumerate().map(|(index, answer)| {
+            let say = ("say".to_string(), KeyValue::Text(answer.clone()));
+            let mark = (index == self.right).then(|| mark.clone());
+            [say].into_iter().chain(mark).collect()
+        });
+        KeyValue::Tables(tables.collect())
+    }
 }

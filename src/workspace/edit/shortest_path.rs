@@ -1,176 +1,177 @@
-//! Finds a shortest way for readers to get to a moment, and says how to forbid each step of it.
+//! Finds a shortest run after which a condition holds, and a way to forbid each move in it.
+//!
+//! The search is that of a scene with `find`. It runs on a patched deck, which is rolled back.
 
-use crate::protocol::program::RegisterId;
+use crate::protocol;
+use crate::protocol::program::{Program, RegisterId, Search};
 use crate::protocol::show;
+use crate::protocol::token::{Token, tokens};
+use crate::protocol::tree::Runs;
 use crate::scene::play::Play;
+use crate::scene::schema::SceneKey;
 use crate::simulation::timeline::Event;
 use crate::simulation::world::{Step, World};
 use crate::site::Inputs;
 use crate::story::record::phrase;
 use crate::story::sentences::sentence;
-use crate::table::strings::KeyValue;
-use crate::workspace::edit::claims::{Meaning, with_claim};
-use crate::workspace::edit::model_check::search;
-use crate::workspace::edit::story::{content, nothing, on_page};
-use crate::workspace::edit::suggest::{Reading, readings};
-use crate::workspace::edit::text::{Refusal, with_keys};
-use crate::workspace::slice::SCENES;
+use crate::table::strings::{Edit, KeyValue};
+use crate::workspace::edit::claims::{ConditionPurpose, append_claim};
+use crate::workspace::edit::model_check::search_scene;
+use crate::workspace::edit::suggest::{Condition, generate_conditions};
+use crate::workspace::error::EditError;
+use crate::workspace::parsed::{ParsedDeck, path_in_deck};
+use crate::workspace::transaction::Transaction;
 use serde::{Deserialize, Serialize};
 
-/// A moment to which readers should get.
+/// A request for a shortest run in the scene on a page.
 #[derive(Debug, Deserialize)]
-pub struct Wanted {
-    /// The page.
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct FindPathRequest {
+    /// The path of the page.
     pub page: String,
-    /// What is true then.
-    pub reading: Reading,
+    /// The condition that holds at the end of the run.
+    pub condition: Condition,
 }
 
 /// A step of a run.
 #[derive(Debug, Serialize)]
-pub struct WayStep {
-    /// What happens.
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct PathStep {
+    /// Describes what happens.
     pub say: String,
-    /// Whether readers do it.
+    /// Whether readers cause it.
     pub is_move: bool,
-    /// The same moment without this step, if that can be said.
-    pub without: Option<Reading>,
+    /// A stronger condition that rules this move out, if there is one.
+    pub without: Option<Condition>,
 }
 
-/// What a scene tells, asks and offers, which makes no difference to the way.
-const ELSEWHERE: [&str; 9] = [
-    "story", "demo", "guess", "dare", "never", "endings", "switches", "numbers", "reveal",
-];
-
-/// The steps of a shortest way to a moment. Empty if there is none.
+/// Returns the steps of a shortest run, or none if the search finds no run. `inputs` is unchanged
+/// afterwards, and `deck` is its parsed form.
 ///
 /// # Errors
 ///
-/// If nothing can happen on this slide.
-pub fn way(deck: &Inputs, wanted: &Wanted) -> Result<Vec<WayStep>, Refusal> {
-    let now = content(deck);
-    let (scene, play) = on_page(&now, &wanted.page).ok_or_else(nothing)?;
-    let (goal, file, protocol) = with_claim(deck, play, &wanted.reading, Meaning::Goal)?;
+/// If the page has no scene with a protocol.
+pub fn find_shortest_path(
+    inputs: &mut Inputs,
+    deck: &ParsedDeck,
+    request: &FindPathRequest,
+) -> Result<Vec<PathStep>, EditError> {
+    let (scene, play) = deck.find_playing_scene(&request.page)?;
+    let (program, condition) = (&play.whole, &request.condition);
+    let file = path_in_deck(&inputs.content, &program.source.path);
+    let mut transaction = Transaction::new(inputs);
 
-    // The scene looks for the moment. Other searches only say how far it may go.
-    let protocol: Vec<String> = String::from_utf8_lossy(&protocol)
-        .lines()
-        .map(shortened)
-        .collect();
-    let protocol = protocol.join("\n").into_bytes();
-    let mut after = deck.clone();
-    after.content.files.insert(file, protocol);
+    // The protocol's searches have to stay, because they bound the search of the scene. Their own
+    // results are of no interest here.
+    let searches = program.searches.iter();
+    let edits: Vec<Edit> = searches.filter_map(shorten_search).collect();
+    transaction.edit_text(file, &edits)?;
+    let goal = append_claim(&mut transaction, program, condition, ConditionPurpose::Goal)?;
 
-    let gone = ELSEWHERE.map(|key| (["scene", &*scene.name, key], KeyValue::Nothing));
-    let find = (["scene", &*scene.name, "find"], KeyValue::Text(goal));
-    let keys: Vec<(&[&str], KeyValue)> = gone
-        .iter()
-        .chain([&find])
-        .map(|(keys, value)| (&keys[..], value.clone()))
-        .collect();
+    for key in SceneKey::ALL.iter().filter(|key| !key.is_setup()) {
+        transaction.set_scene_key(&scene.name, *key, &KeyValue::Nothing)?;
+    }
+    transaction.set_scene_key(&scene.name, SceneKey::Find, &KeyValue::Text(goal.clone()))?;
 
-    let scenes = with_keys(&after, SCENES, &keys)?;
-    after.content.files.insert(SCENES.to_string(), scenes);
-
-    let (found, _) = search(&after, &scene.name);
-    let found = found
-        .as_ref()
-        .and_then(|scene| scene.play.as_ref())
-        .filter(|play| play.story.verdict.as_ref().is_some_and(|it| it.is_goal));
-    Ok(found.map_or(Vec::new(), |play| steps(play, &wanted.reading)))
+    let (found, _) = transaction.with_patched_deck(|inputs| search_scene(inputs, &scene.name));
+    let Some(play) = found.and_then(|scene| scene.play) else {
+        return Ok(Vec::new());
+    };
+    let verdict = play.story.verdict.as_ref().filter(|it| it.is_goal);
+    Ok(verdict.map_or(Vec::new(), |verdict| {
+        let events = &play.story.events()[..=verdict.event];
+        let registers = list_registers_in_claim(&play.whole, &goal);
+        describe_steps(&play, events, condition, &registers)
+    }))
 }
 
-/// A line of a protocol. If it is a search, that ends soon.
-fn shortened(line: &str) -> String {
-    let code = line.split('#').next().unwrap_or_default().trim_end();
-    match code.split_whitespace().collect::<Vec<_>>()[..] {
-        ["search", "every", ..] if !code.contains(" states ") => format!("{code}, states 1000"),
-        ["search", number, ..] if number != "every" => code.replacen(number, "1", 1),
-        _ => line.to_string(),
+/// Returns the edit after which a search ends almost at once, unless it has a limit of its own.
+fn shorten_search(search: &Search) -> Option<Edit> {
+    let range = search.place.range.clone();
+    match search.runs {
+        Runs::Every if search.states.is_some() => None,
+        Runs::Every => Some((range.end..range.end, ", states 1000".to_string())),
+        Runs::Orders(_) | Runs::Timed(_) => {
+            let mut lexemes = tokens(&search.place.source, range).into_iter();
+            let count = lexemes.find(|lexeme| matches!(lexeme.token, Token::Number(_)))?;
+            Some((count.range, "1".to_string()))
+        }
     }
 }
 
-/// The steps of the story of a scene up to its goal.
-fn steps(play: &Play, reading: &Reading) -> Vec<WayStep> {
-    let last = play
-        .story
-        .verdict
-        .as_ref()
-        .map_or(0, |verdict| verdict.event);
-    let events = &play.story.events()[..=last];
-
-    let mut worlds = vec![play.opening.clone()];
-    for event in events {
-        let mut world = worlds[worlds.len() - 1].clone();
-        // It has been applied before, when the story was told.
-        let _ = world.apply(play.rules(), event.step);
-        worlds.push(world);
-    }
-
-    events
-        .iter()
-        .enumerate()
-        .filter_map(|(nth, event)| {
-            let is_asked = phrase(play.rules(), event).is_some_and(|phrase| phrase.is_asked);
-            let is_delivered = play.drive.is_network() && matches!(event.step, Step::Deliver(_));
-            let is_move = is_asked || is_delivered;
-            Some(WayStep {
-                say: sentence(&play.words, play.rules(), event)?,
-                is_move,
-                without: is_move
-                    .then(|| without(play, event, &worlds[nth], &worlds[events.len()], reading))
-                    .flatten(),
-            })
-        })
+/// Lists the names of the registers that the condition of a claim reads.
+fn list_registers_in_claim<'p>(program: &'p Program, name: &str) -> Vec<&'p str> {
+    let Some(claim) = program.claims.iter().find(|claim| claim.name == name) else {
+        return Vec::new();
+    };
+    protocol::names(&program.source)
+        .into_iter()
+        .filter(|it| it.kind == "register" && claim.condition.range.contains(&it.range.start))
+        .map(|register| &program.source.text[register.range])
         .collect()
 }
 
-/// The reading if this event has not happened: what it has changed is still as it was.
-fn without(
+/// Describes the events that lead to `goal`, which reads the registers in `goal_registers`.
+fn describe_steps(
+    play: &Play,
+    events: &[Event],
+    goal: &Condition,
+    goal_registers: &[&str],
+) -> Vec<PathStep> {
+    let mut worlds = vec![play.opening.clone()];
+    for event in events {
+        let mut world = worlds[worlds.len() - 1].clone();
+        // This cannot fail: the story has applied the same step to the same world.
+        let _ = world.apply(play.rules(), event.step);
+        worlds.push(world);
+    }
+    let last = &worlds[events.len()];
+
+    let steps = events.iter().zip(&worlds).filter_map(|(event, before)| {
+        let is_asked = phrase(play.rules(), event).is_some_and(|phrase| phrase.is_asked);
+        let is_delivered = play.drive.is_network() && matches!(event.step, Step::Deliver(_));
+        let is_move = is_asked || is_delivered;
+        let unchanged = is_move.then(|| forbid_event(play, event, before, last, goal_registers));
+        Some(PathStep {
+            say: sentence(&play.words, play.rules(), event)?,
+            is_move,
+            without: unchanged.flatten().map(|it| goal.conjoin(&it)),
+        })
+    });
+    steps.collect()
+}
+
+/// Returns a condition about the actor of an event that holds `before` it, but not in the `last`
+/// world of the run.
+fn forbid_event(
     play: &Play,
     event: &Event,
     before: &World,
     last: &World,
-    reading: &Reading,
-) -> Option<Reading> {
+    goal_registers: &[&str],
+) -> Option<Condition> {
     let rules = play.rules();
     let actor = event.happened.actor;
-    let (was, is) = (&before.actors[actor], &last.actors[actor]);
+    let role = rules.role(actor);
+    let (old, new) = (&before.actors[actor], &last.actors[actor]);
 
-    let still = if was.alive && !is.alive {
-        let who = show::written(rules.program, rules.cluster, actor);
-        let written = format!(
-            "alive({}({}))",
-            rules.role(actor).name,
-            rules.cluster.number(actor)
-        );
-        Reading {
-            words: format!("{who} is up"),
-            say: format!("{who} is up"),
-            fails: format!("not {written}"),
-            holds: written,
-        }
-    } else {
-        // What the moment is about has to change.
-        let names = &rules.role(actor).registers;
-        let is_free = |register: RegisterId| {
-            let name = &names[register].name;
-            was.registers[register] != is.registers[register]
-                && !reading.holds.contains(&format!(".{name} "))
-        };
+    if old.alive && !new.alive {
+        let name = show::written(rules.program, rules.cluster, actor);
+        let is_alive = format!("alive({}({}))", role.name, rules.cluster.number(actor));
+        return Some(Condition {
+            description: format!("{name} is up"),
+            say: format!("{name} is up"),
+            negation: format!("not {is_alive}"),
+            expression: is_alive,
+        });
+    }
 
-        let mut registers = (0..).map(RegisterId).take(names.len());
-        let register = registers.find(|register| is_free(*register))?;
-        let first = World::first(rules).ok()?;
-        let readings = readings(rules, &first, before, &[(actor, register)]);
-        readings.of_these.into_iter().next()?
-    };
-
-    let both = |one: &str, and: &str, other: &str| format!("{one}{and}{other}");
-    Some(Reading {
-        words: both(&reading.words, ", and ", &still.words),
-        say: both(&reading.say, ", and ", &still.say),
-        holds: both(&reading.holds, " and ", &still.holds),
-        fails: both(&reading.fails, " or ", &still.fails),
-    })
+    // The registers that the goal reads must be allowed to change, or it could not be reached.
+    let mut registers = (0..).map(RegisterId).zip(&role.registers);
+    let (register, _) = registers.find(|(id, register)| {
+        old.registers[*id] != new.registers[*id] && !goal_registers.contains(&&*register.name)
+    })?;
+    let initial = World::first(rules).ok()?;
+    let suggestions = generate_conditions(rules, &initial, before, &[(actor, register)]);
+    suggestions.specific.into_iter().next()
 }

@@ -1,401 +1,386 @@
-//! Moves, copies, hides, removes and adds slides: rows of the table, with what belongs to them.
+//! Moves, copies, hides, removes and adds slides: rows of the table, with their scenes and files.
 
-use crate::deck::columns;
-use crate::deck::image;
-use crate::deck::slides::{self, WrittenSlide};
-use crate::diagnostic::{Diagnostics, Source};
+use crate::deck::columns::{COLUMNS, SlideColumn};
+use crate::deck::image::is_image;
+use crate::deck::slides::WrittenSlide;
+use crate::diagnostic::Source;
+use crate::scene::schema::SceneKey;
 use crate::site::Inputs;
-use crate::site::content;
-use crate::table::change::{Change, changed};
-use crate::table::strings::{
-    CopiedTable, Edit, KeyValue, KeyedString, strings, with_copy, with_key,
-};
-use crate::workspace::edit::story;
-use crate::workspace::edit::text::{Changed, Refusal, apply, checked, source};
-use crate::workspace::slice::{SCENES, text};
+use crate::table::change::Change;
+use crate::table::strings::{CopiedTable, KeyValue, strings, with_copy};
+use crate::workspace::edit::{Edit, Outcome};
+use crate::workspace::error::EditError;
+use crate::workspace::parsed::{ParsedDeck, SlideTable};
+use crate::workspace::slice::{SCENES, all_scenes, text};
+use crate::workspace::starter::Lesson;
+use crate::workspace::transaction::Transaction;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// A slide in the list of all slides.
+/// An entry in the list of all slides.
 #[derive(Debug, Serialize)]
-pub struct ListedSlide {
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SlideSummary {
     /// Its row in the table, from 0.
     pub row: usize,
-    /// Its headline, or its title.
+    /// The first line of its headline, title or text.
     pub name: String,
     /// Whether readers do not see it.
     pub hidden: bool,
 }
 
-/// What an author wants to do with a slide.
-#[derive(Debug, Deserialize)]
-pub struct SlideChange {
-    /// Its row.
-    pub row: usize,
-    /// Its name, by which we know that the row has not changed.
-    pub name: String,
-    /// What to do.
-    pub act: SlideAct,
+/// A lesson from which slides can be copied.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LessonSlides {
+    /// Its name in requests.
+    pub name: &'static str,
+    /// The title of its deck.
+    pub title: String,
+    /// Its slides.
+    pub slides: Vec<SlideSummary>,
 }
 
-/// What can be done with a slide.
+/// A request to change the list of slides.
 #[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ChangeSlideRequest {
+    /// The row of the slide.
+    pub row: usize,
+    /// Its name in the list, which shows that the row still holds the same slide.
+    pub name: String,
+    /// What to do with it.
+    #[serde(alias = "act")]
+    pub action: SlideAction,
+}
+
+/// Something that can be done with a slide.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 #[allow(missing_docs, reason = "the names of the fields say it")]
-pub enum SlideAct {
-    /// It gets this position among all slides, from 0.
+pub enum SlideAction {
+    /// Moves it to this index among all slides.
     Move(usize),
-    /// There is a copy behind it, with a scene of its own.
+    /// Inserts a copy after it, with a scene of its own.
     Copy,
-    /// Readers do not see it for now, or see it again.
+    /// Hides it, or shows it again.
     Hide(bool),
-    /// It goes. Its scene stays.
+    /// Removes it. Its scene stays.
     Remove,
-    /// There is an empty slide behind it.
+    /// Inserts an empty slide after it.
     Add,
-    /// There is a slide of a lesson behind it: that in this row.
+    /// Inserts a copy of a lesson's slide after it.
     Take { lesson: String, row: usize },
 }
 
-/// The slides of a deck in their order, with those that are hidden.
-pub fn listed(deck: &Inputs) -> Vec<ListedSlide> {
-    let Some(table) = Table::of(deck) else {
-        return Vec::new();
-    };
-    let slide = |slide: &WrittenSlide| ListedSlide {
-        row: slide.row,
-        name: name(slide),
-        hidden: slide.is_hidden,
-    };
-    table.slides.iter().map(slide).collect()
+/// A [`ChangeSlideRequest`] together with the lesson that it copies from, if any.
+pub struct SlideEdit {
+    request: ChangeSlideRequest,
+    lesson: Option<(Inputs, ParsedDeck)>,
 }
 
-fn name(slide: &WrittenSlide) -> String {
-    let text = |column| {
-        slide
-            .cells
-            .get(column)
-            .map_or("", |text: &String| text.trim())
-    };
-    let named = ["headline", "title", "subtitle"].map(text);
-    let first = named.into_iter().find(|text| !text.is_empty());
-    first
-        .unwrap_or_default()
-        .lines()
-        .next()
-        .unwrap_or_default()
-        .to_string()
-}
-
-/// The table of slides, as it is and as it becomes.
-struct Table {
-    file: String,
-    bytes: Vec<u8>,
-    slides: Vec<WrittenSlide>,
-}
-
-impl Table {
-    fn of(deck: &Inputs) -> Option<Table> {
-        let file = content::table_file(&deck.content, "slides")?;
-        let source = content::table(&deck.content, "slides", "en", &mut Diagnostics::new())?;
-        Some(Table {
-            bytes: deck.content.files[&file].clone(),
-            slides: slides::written(&source),
-            file,
-        })
-    }
-
-    fn change(&mut self, change: &Change) -> Result<(), Refusal> {
-        let changed = changed(&self.file, &self.bytes, columns::COLUMNS, change);
-        self.bytes = changed.map_err(Refusal::Cannot)?;
-        Ok(())
-    }
-
-    /// Lets the rows decide about the order, if the numbers of the slides did so far. The numbers
-    /// stay, because they are in the addresses of pages.
-    fn order_by_rows(&mut self) -> Result<(), Refusal> {
-        let is_numbered = |slide: &WrittenSlide| {
-            let state = slide.cells.get("state");
-            state.is_some_and(|state| !state.trim().is_empty())
-        };
-        if !self.slides.iter().all(is_numbered) {
-            return Ok(());
-        }
-
-        let mut rows: Vec<usize> = self.slides.iter().map(|slide| slide.row).collect();
-        for to in 0..rows.len() {
-            let row = rows[to];
-            if row != to {
-                self.change(&Change::Move { row, to })?;
-                // The rows in between have moved on.
-                let between = rows.iter_mut().filter(|it| (to..row).contains(it));
-                between.for_each(|it| *it += 1);
-                rows[to] = to;
-            }
-        }
-        self.change(&Change::Rename {
-            column: "state".to_string(),
-            name: "page".to_string(),
-        })
-    }
-}
-
-/// Changes the slides of a deck. `lesson` finds the lessons by name.
-///
-/// # Errors
-///
-/// If that cannot be done.
-pub fn rearrange(
-    deck: &Inputs,
-    wanted: &SlideChange,
-    lesson: &dyn Fn(&str) -> Option<Inputs>,
-) -> Result<Changed, Refusal> {
-    let gone = || Refusal::Cannot("the slides have changed; reload the page".to_string());
-    let mut table = Table::of(deck).ok_or_else(gone)?;
-
-    let is_it = |slide: &WrittenSlide| slide.row == wanted.row && name(slide) == wanted.name;
-    let at = table.slides.iter().position(is_it).ok_or_else(gone)?;
-    let row = wanted.row;
-
-    let mut files = BTreeMap::new();
-    match &wanted.act {
-        SlideAct::Move(to) => {
-            table.order_by_rows()?;
-            let is_sorted = table
-                .slides
-                .iter()
-                .enumerate()
-                .all(|(nth, it)| it.row == nth);
-            let row = if is_sorted { row } else { at };
-            table.change(&Change::Move { row, to: *to })?;
-        }
-
-        SlideAct::Hide(is_hidden) => {
-            if !is_hidden {
-                table.change(&Change::Unhide { row })?;
-            }
-            table.change(&Change::Cell {
-                row,
-                column: "hidden".to_string(),
-                text: if *is_hidden { "1" } else { "" }.to_string(),
-            })?;
-        }
-
-        SlideAct::Remove => table.change(&Change::Remove { row })?,
-        SlideAct::Add => table.change(&Change::Insert {
-            at: row + 1,
-            cells: vec![("title".to_string(), "New slide".to_string())],
-        })?,
-
-        SlideAct::Copy => {
-            let cells = copied(deck, deck, &table.slides[at], &mut files)?;
-            table.change(&Change::Insert { at: row + 1, cells })?;
-        }
-
-        SlideAct::Take {
-            lesson: name,
-            row: nth,
-        } => {
-            let from = lesson(name).ok_or_else(gone)?;
-            let slides = Table::of(&from).ok_or_else(gone)?.slides;
-            let slide = slides
-                .iter()
-                .find(|slide| slide.row == *nth)
-                .ok_or_else(gone)?;
-
-            let cells = copied(deck, &from, slide, &mut files)?;
-            table.change(&Change::Insert { at: row + 1, cells })?;
-        }
-    }
-    let place = table.file.clone();
-    files.insert(table.file, table.bytes);
-    checked(deck, "", files, place)
-}
-
-/// A scene that shows how a claim breaks, as the mistake about it has it.
+/// A request to add a slide that shows how a claim breaks.
 #[derive(Debug, Deserialize)]
-pub struct Kept {
-    /// The page behind which there is to be a slide with it.
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct AddCounterexampleRequest {
+    /// The page after which the slide is inserted. If it has no slide, the new one comes last.
     pub page: String,
-    /// The lines of the scene.
+    /// The scene that came with the error, in TOML. It is named after the claim.
     pub scene: String,
 }
 
-/// Adds a slide with a scene.
-///
-/// # Errors
-///
-/// If the deck could no longer be built.
-pub fn keep(deck: &Inputs, kept: &Kept) -> Result<Changed, Refusal> {
-    let cannot = || Refusal::Cannot("the scene cannot be added".to_string());
-    let (header, lines) = kept.scene.split_once('\n').ok_or_else(cannot)?;
-    let claim = header.trim_matches(['[', ']']).trim_start_matches("scene.");
-    let scenes = text(deck, SCENES).map_or(String::new(), |it| it.text.clone());
-    let name = unused_scene(&scenes, claim);
-    let end = scenes.len();
-    let scenes = edit_scenes(deck, (end..end, format!("\n[scene.{name}]\n{lines}")))?;
+/// The cells of a new row, by the name of their column.
+type Cells = BTreeMap<&'static str, String>;
 
-    let title = format!("How “{}” breaks", claim.replace('_', " "));
-    let table = insert_slide(deck, &kept.page, name, title)?;
-    let files = [table, (SCENES.to_string(), scenes)];
-    checked(deck, "", files.into(), "the next slide".to_string())
+/// Lists the slides of a table in their order, including hidden ones.
+pub fn list_slides(table: Option<&SlideTable>) -> Vec<SlideSummary> {
+    let rows = table.into_iter().flat_map(|table| &table.rows);
+    let summaries = rows.map(|row| SlideSummary {
+        row: row.row,
+        name: slide_name(row).to_string(),
+        hidden: row.is_hidden,
+    });
+    summaries.collect()
 }
 
-/// Inserts a slide with a scene after the slide of `page`. Returns the table's name and contents.
-pub(super) fn insert_slide(
-    deck: &Inputs,
+impl LessonSlides {
+    /// Lists the slides of a lesson.
+    pub fn new(lesson: &Lesson) -> LessonSlides {
+        LessonSlides {
+            name: lesson.name,
+            title: lesson.title(),
+            slides: list_slides(SlideTable::parse(&lesson.inputs().content).as_ref()),
+        }
+    }
+}
+
+impl SlideEdit {
+    /// Parses the lesson that the request names, if it names one of `lessons`.
+    pub fn new(request: ChangeSlideRequest, lessons: &[Lesson]) -> SlideEdit {
+        let lesson = match &request.action {
+            SlideAction::Take { lesson, .. } => lessons.iter().find(|it| it.name == lesson),
+            _ => None,
+        };
+        let lesson = lesson.map(Lesson::inputs).map(|mut inputs| {
+            let deck = ParsedDeck::parse(&mut inputs, None);
+            (inputs, deck)
+        });
+        SlideEdit { request, lesson }
+    }
+}
+
+impl Edit for SlideEdit {
+    fn page(&self) -> Option<&str> {
+        None
+    }
+
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<Outcome, EditError> {
+        let stale = || EditError::from_message("the slides have changed; reload the page");
+        let ChangeSlideRequest { row, name, action } = &self.request;
+        let row = *row;
+        let table = deck.table.as_ref().ok_or_else(stale)?;
+        let mut rows = table.rows.iter();
+        let index = rows.position(|it| it.row == row && slide_name(it) == name);
+        let index = index.ok_or_else(stale)?;
+
+        let changes = match action {
+            SlideAction::Move(to) => plan_move(table, index, *to),
+            SlideAction::Hide(true) => vec![set_hidden_cell(row, "1")],
+            SlideAction::Hide(false) => vec![Change::Unhide { row }, set_hidden_cell(row, "")],
+            SlideAction::Remove => vec![Change::Remove { row }],
+            SlideAction::Add => {
+                let title = (SlideColumn::Title.name(), "New slide".to_string());
+                vec![insert_row(row + 1, [title].into())]
+            }
+            SlideAction::Copy => {
+                let cells = copy_slide(transaction, deck, &table.rows[index])?;
+                vec![insert_row(row + 1, cells)]
+            }
+            SlideAction::Take { row: source, .. } => {
+                let (inputs, lesson) = self.lesson.as_ref().ok_or_else(stale)?;
+                let mut rows = lesson.table.iter().flat_map(|table| &table.rows);
+                let source = rows.find(|it| it.row == *source).ok_or_else(stale)?;
+                let cells = import_slide(transaction, inputs, lesson, source)?;
+                vec![insert_row(row + 1, cells)]
+            }
+        };
+        for change in &changes {
+            transaction.change_table(&table.file, COLUMNS, change)?;
+        }
+        Ok(Outcome::new(&table.file))
+    }
+}
+
+impl Edit for AddCounterexampleRequest {
+    fn page(&self) -> Option<&str> {
+        Some(&self.page)
+    }
+
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<Outcome, EditError> {
+        let source = Source::new(SCENES, self.scene.as_str());
+        let scenes = all_scenes(&source.text);
+        let (claim, _) =
+            (scenes.first()).ok_or_else(|| EditError::from_message("the scene cannot be added"))?;
+        let scene = append_scene_copy(transaction, &source, claim, &[])?;
+
+        let title = format!("How “{}” breaks", claim.replace('_', " "));
+        insert_scene_slide(transaction, deck, &self.page, scene, title)?;
+        Ok(Outcome::new("the next slide"))
+    }
+}
+
+/// Inserts a slide that shows `scene` after the slide of `page`, or else at the end.
+pub(super) fn insert_scene_slide(
+    transaction: &mut Transaction<'_>,
+    deck: &ParsedDeck,
     page: &str,
     scene: String,
     title: String,
-) -> Result<(String, Vec<u8>), Refusal> {
-    let cannot = || Refusal::Cannot("the slide cannot be added".to_string());
-    let mut table = Table::of(deck).ok_or_else(cannot)?;
-    let shown = story::content(deck).deck.ok_or_else(cannot)?.slides;
-    let shown = shown.iter().find(|slide| slide.page == page);
-    let is_it = |slide: &&WrittenSlide| shown.is_some_and(|it| it.place.range == slide.place.range);
-    let before = table.slides.iter().find(is_it).or(table.slides.last());
-    let at = before.map_or(0, |slide| slide.row + 1);
+) -> Result<(), EditError> {
+    let table = deck.table.as_ref();
+    let table = table.ok_or_else(|| EditError::from_message("the slide cannot be added"))?;
+    let previous = deck.find_slide(page).and_then(|it| deck.find_row(it));
+    let row = previous.or(table.rows.last()).map_or(0, |it| it.row + 1);
 
-    let cells = vec![("scene".to_string(), scene), ("title".to_string(), title)];
-    table.change(&Change::Insert { at, cells })?;
-    Ok((table.file, table.bytes))
+    let cells = [
+        (SlideColumn::Scene.name(), scene),
+        (SlideColumn::Title.name(), title),
+    ];
+    transaction.change_table(&table.file, COLUMNS, &insert_row(row, cells.into()))
 }
 
-/// Files of a deck that are still to be written.
-type Files = BTreeMap<String, Vec<u8>>;
-
-/// The cells of a slide for its copy in `deck`. Adds what the copy needs to `files`: its scene, the
-/// protocol, images.
-fn copied(
-    deck: &Inputs,
-    from: &Inputs,
-    slide: &WrittenSlide,
-    files: &mut Files,
-) -> Result<Vec<(String, String)>, Refusal> {
-    let mut cells = slide.cells.clone();
-    // Another number would be another address.
-    cells.retain(|column, _| !["state", "page"].contains(column));
-    // The new row is not hidden in the spreadsheet, even if this one is.
-    if slide.is_hidden {
-        cells.insert("hidden", "1".to_string());
-    }
-    if let Some(scene) = scene_of(from, slide) {
-        let name = copy_scene(deck, from, &scene, files)?;
-        cells.insert("scene", name);
-    }
-
-    let names = from.content.files.keys();
-    for image in names.filter(|name| image::ENDINGS.iter().any(|ending| name.ends_with(ending))) {
-        let is_used = cells.values().any(|text| text.contains(image.as_str()));
-        if is_used && !deck.content.files.contains_key(image) {
-            files.insert(image.clone(), from.content.files[image].clone());
-        }
-    }
-    Ok(cells
-        .into_iter()
-        .map(|(column, text)| (column.to_string(), text))
-        .collect())
-}
-
-/// The name of the scene that a slide shows.
-fn scene_of(deck: &Inputs, slide: &WrittenSlide) -> Option<String> {
-    let own = slide
-        .cells
-        .get("scene")
-        .filter(|scene| !scene.trim().is_empty());
-    if let Some(scene) = own {
-        return Some(scene.trim().to_string());
-    }
-    let shown = story::content(deck)
-        .deck?
-        .slides
-        .into_iter()
-        .find(|it| it.place.range == slide.place.range)?;
-    shown.scene
-}
-
-/// Copies a scene with its protocol. Returns the name of the copy.
-fn copy_scene(
-    deck: &Inputs,
-    from: &Inputs,
+/// Appends a copy of the scene `name` in `source` to `scenes.toml`, without the `omitted` keys.
+/// Returns the name of the copy.
+pub(super) fn append_scene_copy(
+    transaction: &mut Transaction<'_>,
+    source: &Source,
     name: &str,
-    files: &mut Files,
-) -> Result<String, Refusal> {
-    let origin = source(from, SCENES)?;
-    let (new, mut written) = append_scene(deck, &origin, name, &[])?;
+    omitted: &[&str],
+) -> Result<String, EditError> {
+    transaction.add_file_if_missing(SCENES, Vec::new());
+    let scenes = transaction.read_text(SCENES)?;
+    let existing = all_scenes(&scenes.text);
+    let new_name = find_unused_name(name, |name| existing.iter().any(|(it, _)| *it == name));
 
-    let protocol = strings(&origin)
-        .into_iter()
-        .find(|it| it.keys == ["scene", name, "protocol"]);
-    if let Some(KeyedString { text, .. }) = protocol {
-        let called = copy_protocol(deck, from, &text.value, files);
-        if called != text.value {
-            let scenes = Source::read("scenes.toml", &written, &mut Diagnostics::new());
-            let edit = with_key(
-                &scenes,
-                &["scene", &new, "protocol"],
-                &KeyValue::Text(called),
-            );
-            written = apply(SCENES, &written, &[edit.ok_or_else(|| cannot_copy(name))?])?;
-        }
-    }
-    files.insert("scenes.toml".to_string(), written);
-    Ok(new)
-}
-
-/// Appends a copy of a scene in `origin` to the scenes of a deck, `without` some of its keys.
-/// Returns the name of the copy, and the new `scenes.toml`.
-pub(super) fn append_scene(
-    deck: &Inputs,
-    origin: &Source,
-    name: &str,
-    without: &[&str],
-) -> Result<(String, Vec<u8>), Refusal> {
-    let scenes = text(deck, SCENES).unwrap_or_else(|| Source::new(SCENES, ""));
-    let new = unused_scene(&scenes.text, name);
-    let copied = CopiedTable {
-        source: origin,
+    let table = CopiedTable {
+        source,
         kind: "scene",
         name,
-        new: &new,
-        without: &[without, &["slides"]].concat(),
+        new: &new_name,
+        // The slides that the original lists would have two scenes.
+        without: &[omitted, &[SceneKey::Slides.name()]].concat(),
     };
-    let copy = with_copy(&scenes, &copied).ok_or_else(|| cannot_copy(name))?;
-    Ok((new, edit_scenes(deck, copy)?))
+    let edit = with_copy(&scenes, &table)
+        .ok_or_else(|| EditError::from_message(format!("the scene `{name}` cannot be copied")))?;
+    transaction.edit_text(SCENES, &[edit])?;
+    Ok(new_name)
 }
 
-fn cannot_copy(scene: &str) -> Refusal {
-    Refusal::Cannot(format!("the scene `{scene}` cannot be copied"))
+fn slide_name(row: &WrittenSlide) -> &str {
+    use SlideColumn::{Headline, Subtitle, Title};
+    let mut texts = [Headline, Title, Subtitle].into_iter();
+    let text = texts.find_map(|column| non_empty_cell(row, column));
+    text.and_then(|text| text.lines().next()).unwrap_or("")
 }
 
-/// `scenes.toml` after an edit. The deck may not have that file yet.
-fn edit_scenes(deck: &Inputs, edit: Edit) -> Result<Vec<u8>, Refusal> {
-    let bytes = deck.content.files.get(SCENES);
-    apply(SCENES, bytes.map_or(&[], Vec::as_slice), &[edit])
+fn non_empty_cell(row: &WrittenSlide, column: SlideColumn) -> Option<&str> {
+    let text = row.cells.get(column.name())?.trim();
+    (!text.is_empty()).then_some(text)
 }
 
-fn unused_scene(scenes: &str, name: &str) -> String {
-    unused(name, |name| scenes.contains(&format!("[scene.{name}")))
+fn set_hidden_cell(row: usize, text: &str) -> Change {
+    Change::Cell {
+        row,
+        column: SlideColumn::Hidden.name().to_string(),
+        text: text.to_string(),
+    }
 }
 
-/// Copies a protocol, unless the deck has the same one. Returns the name that it has there.
-fn copy_protocol(deck: &Inputs, from: &Inputs, name: &str, files: &mut Files) -> String {
+fn insert_row(row: usize, cells: Cells) -> Change {
+    let cells = cells.into_iter().map(|(it, text)| (it.to_string(), text));
+    Change::Insert {
+        at: row,
+        cells: cells.collect(),
+    }
+}
+
+/// Returns the changes that move the slide at index `from` to index `to`.
+fn plan_move(table: &SlideTable, from: usize, to: usize) -> Vec<Change> {
+    let mut changes = Vec::new();
+
+    // If `state` sorts the slides, moving a row has no effect. So the rows are sorted first, and
+    // the column becomes `page`, which keeps the numbers in the URLs but does not sort.
+    let has_state = |row| non_empty_cell(row, SlideColumn::State).is_some();
+    if table.rows.iter().all(has_state) {
+        let mut rows: Vec<usize> = table.rows.iter().map(|it| it.row).collect();
+        for index in 0..rows.len() {
+            let row = rows[index];
+            if row != index {
+                changes.push(Change::Move { row, to: index });
+                let shifted = rows.iter_mut().filter(|it| (index..row).contains(it));
+                shifted.for_each(|it| *it += 1);
+                rows[index] = index;
+            }
+        }
+        changes.push(Change::Rename {
+            column: SlideColumn::State.name().to_string(),
+            name: SlideColumn::Page.name().to_string(),
+        });
+    }
+    changes.push(Change::Move { row: from, to });
+    changes
+}
+
+/// Copies the scene of a slide in the same deck. Returns the cells for the copy of the slide.
+fn copy_slide(
+    transaction: &mut Transaction<'_>,
+    deck: &ParsedDeck,
+    row: &WrittenSlide,
+) -> Result<Cells, EditError> {
+    let mut cells = copy_cells(row);
+    if let Some(scene) = find_scene_name(deck, row) {
+        let scenes = transaction.read_text(SCENES)?;
+        let copy = append_scene_copy(transaction, &scenes, scene, &[])?;
+        cells.insert(SlideColumn::Scene.name(), copy);
+    }
+    Ok(cells)
+}
+
+/// Copies the scene, the protocol and the images of a lesson's slide. Returns the cells for the
+/// copy of the slide.
+fn import_slide(
+    transaction: &mut Transaction<'_>,
+    inputs: &Inputs,
+    lesson: &ParsedDeck,
+    row: &WrittenSlide,
+) -> Result<Cells, EditError> {
+    let mut cells = copy_cells(row);
+    for (name, bytes) in &inputs.content.files {
+        if is_image(name) && cells.values().any(|text| text.contains(name)) {
+            transaction.add_file_if_missing(name, bytes.clone());
+        }
+    }
+
+    if let Some((scene, scenes)) = find_scene_name(lesson, row).zip(text(inputs, SCENES)) {
+        let copy = append_scene_copy(transaction, &scenes, scene, &[])?;
+        let key = SceneKey::Protocol.name();
+        let mut strings = strings(&scenes).into_iter();
+        if let Some(protocol) = strings.find(|it| it.keys == ["scene", scene, key]) {
+            let name = import_protocol(transaction, inputs, &protocol.text.value);
+            if name != protocol.text.value {
+                transaction.set_scene_key(&copy, SceneKey::Protocol, &KeyValue::Text(name))?;
+            }
+        }
+        cells.insert(SlideColumn::Scene.name(), copy);
+    }
+    Ok(cells)
+}
+
+fn copy_cells(row: &WrittenSlide) -> Cells {
+    let mut cells = row.cells.clone();
+    // Two slides cannot have the same number.
+    cells.remove(SlideColumn::State.name());
+    cells.remove(SlideColumn::Page.name());
+    // The new row is not hidden in the spreadsheet, even if this one is.
+    if row.is_hidden {
+        cells.insert(SlideColumn::Hidden.name(), "1".to_string());
+    }
+    cells
+}
+
+/// Finds the scene that a row names, or else the one whose key `slides` lists it.
+fn find_scene_name<'d>(deck: &'d ParsedDeck, row: &'d WrittenSlide) -> Option<&'d str> {
+    let named = non_empty_cell(row, SlideColumn::Scene);
+    named.or_else(|| deck.find_slide_in_row(row)?.scene.as_deref())
+}
+
+/// Copies a lesson's protocol, unless the deck has an identical one. Returns its name in the deck.
+fn import_protocol(transaction: &mut Transaction<'_>, lesson: &Inputs, name: &str) -> String {
     let path = |name: &str| format!("protocols/{name}.protocol");
-    let Some(text) = from.content.files.get(&path(name)) else {
+    let Some(bytes) = lesson.content.files.get(&path(name)) else {
         return name.to_string();
     };
-    let own = &deck.content.files;
-    let is_other = |name: &str| own.get(&path(name)).is_some_and(|it| it != text);
-    let called = unused(name, is_other);
-    files.insert(path(&called), text.clone());
-    called
+    let files = &transaction.inputs().content.files;
+    let name = find_unused_name(name, |it| {
+        files.get(&path(it)).is_some_and(|it| it != bytes)
+    });
+    transaction.add_file_if_missing(&path(&name), bytes.clone());
+    name
 }
 
-/// A name that is not taken yet: this one, or else with a number behind it.
-fn unused(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
+/// Returns the first of `name`, `name-2`, `name-3`, … that is not taken.
+fn find_unused_name(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
     let numbered = (2..).map(|number| format!("{name}-{number}"));
     let mut names = [name.to_string()].into_iter().chain(numbered);
-    names
-        .find(|name| !is_taken(name))
-        .expect("there are enough numbers")
+    let unused = names.find(|name| !is_taken(name));
+    unused.expect("there are enough numbers")
 }

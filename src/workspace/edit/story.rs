@@ -1,277 +1,251 @@
-//! Turns a run that an author has played on a page into the story of its slide.
+//! Lists and edits the story of a slide, and turns a played run into a story or an opening.
 
-use crate::diagnostic::Diagnostics;
-use crate::protocol::evaluate::Registers;
 use crate::scene::Scene;
-use crate::scene::lines::{self, Edit, Sentence};
+use crate::scene::lines::{self, Sentence};
 use crate::scene::play::Play;
 use crate::scene::record::{self, Stop};
-use crate::simulation::timeline::{Act, Click};
-use crate::simulation::world::World;
-use crate::site::content::Content;
-use crate::site::{self, Inputs};
+use crate::scene::schema::SceneKey;
+use crate::simulation::timeline::Act;
 use crate::story::record::{Unwritten, Wording};
 use crate::story::sentences::sentence;
 use crate::table::strings::{KeyValue, strings};
-use crate::verify::Searches;
-use crate::workspace::edit::model_check::proven;
-use crate::workspace::edit::text::{Changed, Refusal, checked, in_texts, with_keys};
-use crate::workspace::slice::SCENES;
+use crate::workspace::edit::{Edit, Outcome};
+use crate::workspace::error::EditError;
+use crate::workspace::parsed::ParsedDeck;
+use crate::workspace::transaction::Transaction;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
-use std::ops::ControlFlow;
 
-/// A run with what its author says about it.
+/// A request to replace the beats of a story. Those that stay keep their formatting.
 #[derive(Debug, Deserialize)]
-pub struct Recorded {
-    /// The page on which it has been played.
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SetStoryRequest {
+    /// The path of the page.
     pub page: String,
-    /// The end of its address, which holds the run.
+    /// The new beats.
+    pub story: Vec<StoryBeat>,
+}
+
+/// A request to turn a run into the story of its slide.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct RecordStoryRequest {
+    /// The path of the page.
+    pub page: String,
+    /// The fragment of its URL, which holds the run.
     pub run: String,
-    /// If it has been recorded without the story of the slide: the sentences. Without any, the
-    /// protocol tells the run.
-    pub sentences: Option<Vec<Stop>>,
+    /// The author's sentences. Present if the run was recorded without the old story; if there are
+    /// none, the protocol narrates the run.
+    #[cfg_attr(test, ts(optional))]
+    pub sentences: Option<Vec<RecordedSentence>>,
 }
 
-/// The sentences of a story in another order, or others.
+/// A request to make a slide open at a moment of a run. Beats before that moment are removed.
 #[derive(Debug, Deserialize)]
-pub struct Arranged {
-    /// The page of its slide.
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SetStartRequest {
+    /// The path of the page.
     pub page: String,
-    /// Its sentences.
-    pub story: Vec<Listed>,
+    /// The fragment of its URL, which holds the run and the moment.
+    pub run: String,
 }
 
-/// A sentence of a story with everything that belongs to it.
+/// A beat of a story.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct Listed {
-    /// The sentence, in Markdown.
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct StoryBeat {
+    /// Its sentence, in Markdown.
     pub say: String,
-    /// What happens from outside.
+    /// The actions with which it begins.
     pub does: Vec<String>,
-    /// What it waits for.
+    /// The events that it waits for.
     pub until: Vec<String>,
-    /// What really happens during it.
+    /// Describes the events that occur during it. Ignored in requests.
     #[serde(default)]
     pub happens: Vec<String>,
 }
 
-/// The story of the slide on this page. Empty if its author has written none.
-pub fn listed(deck: &Inputs, page: &str) -> Vec<Listed> {
-    let content = content(deck);
-    let Some((scene, play)) = on_page(&content, page) else {
+/// A sentence that an author typed while the run was paused.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct RecordedSentence {
+    /// The time of the pause within the run.
+    pub time_ms: u32,
+    /// The number of clicks before it. By default, all clicks up to that time.
+    #[cfg_attr(test, ts(optional))]
+    pub n_clicks: Option<usize>,
+    /// The sentence, in Markdown.
+    pub say: String,
+}
+
+/// Lists the beats that the author has written for the scene on a page.
+pub fn list_beats(deck: &ParsedDeck, page: &str) -> Vec<StoryBeat> {
+    let Ok((scene, play)) = deck.find_playing_scene(page) else {
         return Vec::new();
     };
-    let (words, rules) = (&play.words, play.rules());
+    let sentences = lines::read(scene).into_iter().enumerate();
+    let beats = sentences.map(|(index, Sentence { say, wording })| StoryBeat {
+        say,
+        does: wording.does,
+        until: wording.until,
+        happens: describe_beat_events(play, index),
+    });
+    beats.collect()
+}
 
-    let happens = |nth: usize| {
-        let beats = play.story.beats.len();
-        let events = if nth < beats {
-            play.story.events_of(nth)
-        } else {
-            &[]
+fn describe_beat_events(play: &Play, beat: usize) -> Vec<String> {
+    // A story with an error has fewer beats than the file.
+    if beat >= play.story.beats.len() {
+        return Vec::new();
+    }
+    let events = play.story.events_of(beat).iter();
+    let sentences = events.filter_map(|event| sentence(&play.words, play.rules(), event));
+    sentences.collect()
+}
+
+impl Edit for SetStoryRequest {
+    fn page(&self) -> Option<&str> {
+        Some(&self.page)
+    }
+
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<Outcome, EditError> {
+        let (scene, _) = deck.find_playing_scene(&self.page)?;
+        let sentences = self.story.iter().map(|beat| Sentence {
+            say: beat.say.clone(),
+            wording: Wording {
+                does: beat.does.clone(),
+                until: beat.until.clone(),
+            },
+        });
+        write_sentences(transaction, scene, &sentences.collect::<Vec<_>>())?;
+        Ok(Outcome::from_scene_name(&scene.name))
+    }
+}
+
+impl Edit for RecordStoryRequest {
+    fn page(&self) -> Option<&str> {
+        Some(&self.page)
+    }
+
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<Outcome, EditError> {
+        let (scene, play) = deck.find_playing_scene(&self.page)?;
+        let sentences = self.sentences.as_deref();
+        write_run_as_story(transaction, scene, play, &self.run, sentences)?;
+        Ok(Outcome::from_scene_name(&scene.name))
+    }
+}
+
+impl Edit for SetStartRequest {
+    fn page(&self) -> Option<&str> {
+        Some(&self.page)
+    }
+
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<Outcome, EditError> {
+        let (scene, play) = deck.find_playing_scene(&self.page)?;
+        let run = record::linked(play, &self.run);
+        let to_error = |error: Unwritten| EditError::from_message(error.why);
+        let world = record::world(play, &run).map_err(to_error)?;
+        if run.is_told() {
+            remove_beats_until(transaction, scene, play, run.now)?;
+        }
+
+        // Recorded as a single beat, the run yields the actions that lead to the moment.
+        let stop = Stop {
+            at: run.now,
+            clicks: None,
+            say: String::new(),
         };
-        events
-            .iter()
-            .filter_map(|event| sentence(words, rules, event))
-            .collect()
-    };
+        let recording = record::record(scene, play, &run, &[stop]).map_err(to_error)?;
+        let new_actions = recording.story.into_iter().flat_map(|it| it.wording.does);
 
-    lines::read(scene)
-        .into_iter()
-        .enumerate()
-        .map(|(nth, Sentence { say, wording })| Listed {
-            say,
-            does: wording.does,
-            until: wording.until,
-            happens: happens(nth),
+        // The run began at the old opening, so the old actions come first.
+        let path = ["scene", &scene.name, SceneKey::Start.name()];
+        let old_actions = strings(&scene.place.source)
+            .into_iter()
+            .filter(|it| it.keys.len() == 4 && it.keys[..3] == path)
+            .map(|it| it.text.value);
+        let start = KeyValue::List(old_actions.chain(new_actions).collect());
+        transaction.set_scene_key(&scene.name, SceneKey::Start, &start)?;
+
+        Ok(Outcome {
+            scene_to_search: Some(scene.name.clone()),
+            expected_opening: Some(world),
+            ..Outcome::from_scene_name(&scene.name)
         })
-        .collect()
+    }
 }
 
-/// Gives a slide these sentences. What is said of them before stays as it is written.
-///
-/// # Errors
-///
-/// If they cannot come true in this order.
-pub fn arrange(deck: &Inputs, arranged: &Arranged) -> Result<Changed, Refusal> {
-    let sentence = |listed: &Listed| Sentence {
-        say: listed.say.clone(),
-        wording: Wording {
-            does: listed.does.clone(),
-            until: listed.until.clone(),
-        },
-    };
-    let story: Vec<Sentence> = arranged.story.iter().map(sentence).collect();
-    write(deck, &arranged.page, |scene, _| {
-        Ok(vec![lines::write(scene, &story)?])
-    })
-}
-
-/// Makes a run the story of its slide.
-///
-/// # Errors
-///
-/// If the story would not lead to the same run, or the deck could no longer be built.
-pub fn tell(deck: &Inputs, recorded: &Recorded) -> Result<Changed, Refusal> {
-    write(deck, &recorded.page, |scene, play| {
-        let mut run = record::linked(play, &recorded.run);
-        if run.now == 0 {
-            return Err("Play something first".to_string());
-        }
-        if recorded.sentences.is_some() {
-            let is_left = |click: &Click| matches!(click.act, Act::Leave(_));
-            run.clicks.retain(|click| !is_left(click));
-        }
-
-        let stops = match &recorded.sentences {
-            Some(said) if !said.is_empty() => said.clone(),
-            _ => record::sentences(play, &run).map_err(|unwritten| unwritten.to_string())?,
-        };
-        let recorded = record::record(scene, play, &run, &stops);
-        recorded
-            .map_err(|unwritten| unwritten.to_string())?
-            .edits(scene)
-    })
-}
-
-/// A moment of a run.
-#[derive(Debug, Deserialize)]
-pub struct Moment {
-    /// The page.
-    pub page: String,
-    /// The end of its address, which holds the run.
-    pub run: String,
-}
-
-/// Lets a slide open at a moment of a run. Sentences about what has happened before it are gone.
-///
-/// # Errors
-///
-/// If no slide can open like that, or the rest of the story could not be told.
-pub fn begin(deck: &Inputs, moment: &Moment) -> Result<Changed, Refusal> {
-    let now = content(deck);
-    let (scene, play) = on_page(&now, &moment.page).ok_or_else(nothing)?;
-
-    let run = record::linked(play, &moment.run);
-    let unwritten = |why: Unwritten| Refusal::Cannot(why.why);
-    let world = record::world(play, &run).map_err(unwritten)?;
-
-    // What the story has told so far is over.
-    let mut files = BTreeMap::new();
-    let mut after = deck.clone();
-    if run.is_told() && !lines::read(scene).is_empty() {
-        let ends = &play.story.times.ends;
-        let told = ends.iter().filter(|end| **end <= run.now).count();
-
-        let rest = &lines::read(scene)[told..];
-        let edit = lines::write(scene, rest).map_err(Refusal::Cannot)?;
-        files = in_texts(deck, vec![edit])?;
-        after.content.files.extend(files.clone());
-
-        // A scene without a story has nothing to ask about either.
-        if rest.is_empty() {
-            let keys: [&[&str]; 2] = [
-                &["scene", &scene.name, "story"],
-                &["scene", &scene.name, "guess"],
-            ];
-            let gone = keys.map(|keys| (keys, KeyValue::Nothing));
-            let scenes = with_keys(&after, SCENES, &gone)?;
-            after.content.files.insert(SCENES.to_string(), scenes);
-        }
+/// Replaces the story of a scene with one that leads to the run in the URL `fragment`.
+pub(super) fn write_run_as_story(
+    transaction: &mut Transaction<'_>,
+    scene: &Scene,
+    play: &Play,
+    fragment: &str,
+    sentences: Option<&[RecordedSentence]>,
+) -> Result<(), EditError> {
+    let mut run = record::linked(play, fragment);
+    if run.now == 0 {
+        return Err(EditError::from_message("Play something first"));
+    }
+    // The recorder's page has no story, so there is none to leave.
+    if sentences.is_some() {
+        run.clicks.retain(|it| !matches!(it.act, Act::Leave(_)));
     }
 
-    let stop = Stop {
-        at: run.now,
-        clicks: None,
-        say: String::new(),
+    let to_error = |error: Unwritten| EditError::from_message(error.to_string());
+    let to_stop = |sentence: &RecordedSentence| Stop {
+        at: sentence.time_ms,
+        clicks: sentence.n_clicks,
+        say: sentence.say.clone(),
     };
-    let recorded = record::record(scene, play, &run, &[stop]).map_err(unwritten)?;
+    let stops = match sentences {
+        None | Some([]) => record::sentences(play, &run).map_err(to_error)?,
+        Some(sentences) => sentences.iter().map(to_stop).collect(),
+    };
+    let recording = record::record(scene, play, &run, &stops).map_err(to_error)?;
+    transaction.edit_spans(recording.edits(scene).map_err(EditError::from_message)?)
+}
 
-    let start = strings(&scene.place.source)
-        .into_iter()
-        .filter(|it| it.keys.len() == 4 && it.keys[..3] == ["scene", &*scene.name, "start"])
-        .map(|it| it.text.value);
-    let does = recorded
-        .story
-        .into_iter()
-        .flat_map(|sentence| sentence.wording.does);
-
-    let keys: &[&str] = &["scene", &scene.name, "start"];
-    let scenes = with_keys(
-        &after,
-        SCENES,
-        &[(keys, KeyValue::List(start.chain(does).collect()))],
-    )?;
-    files.insert(SCENES.to_string(), scenes);
-
-    let place = format!("scenes.toml, scene.{}", scene.name);
-    let changed = checked(deck, &moment.page, files.clone(), place)?;
-    after.content.files.extend(files);
-
-    if !opens_as(&after, &moment.page, &world) {
-        let travelling =
-            "A slide opens when every message has arrived. Play on until nothing moves";
-        return Err(Refusal::Cannot(travelling.to_string()));
+/// Removes the beats that have ended by `time_ms`.
+fn remove_beats_until(
+    transaction: &mut Transaction<'_>,
+    scene: &Scene,
+    play: &Play,
+    time_ms: u32,
+) -> Result<(), EditError> {
+    let sentences = lines::read(scene);
+    if sentences.is_empty() {
+        return Ok(());
     }
-    proven(deck, &scene.name, changed)
+    let ends = play.story.times.ends.iter();
+    let n_ended = ends.filter(|end| **end <= time_ms).count();
+    let rest = sentences.get(n_ended..).unwrap_or_default();
+    write_sentences(transaction, scene, rest)?;
+
+    // A scene without a story has nothing to ask about either.
+    if rest.is_empty() {
+        transaction.set_scene_key(&scene.name, SceneKey::Story, &KeyValue::Nothing)?;
+        transaction.set_scene_key(&scene.name, SceneKey::Guess, &KeyValue::Nothing)?;
+    }
+    Ok(())
 }
 
-/// Whether everybody holds the same as in this world when a slide opens.
-fn opens_as(deck: &Inputs, page: &str, world: &World) -> bool {
-    let content = content(deck);
-    let Some((_, play)) = on_page(&content, page) else {
-        return false;
-    };
-    let held = |world: &World| -> Vec<(bool, Registers)> {
-        world
-            .actors
-            .iter()
-            .map(|it| (it.alive, it.registers.clone()))
-            .collect()
-    };
-    held(&play.opening) == held(world)
-}
-
-/// Why a still picture has no moments.
-pub(super) fn nothing() -> Refusal {
-    Refusal::Cannot("Nothing can happen on this slide".to_string())
-}
-
-/// Everything that a deck says, without waiting for searches.
-pub(super) fn content(deck: &Inputs) -> Content {
-    let later = Inputs {
-        searches: Searches::Later,
-        ..deck.clone()
-    };
-    let mut mistakes = Diagnostics::new();
-    site::read_content(&later, &mut |_| ControlFlow::Continue(()), &mut mistakes)
-}
-
-/// What the slide of a page plays.
-pub(super) fn on_page<'c>(content: &'c Content, page: &str) -> Option<(&'c Scene, &'c Play)> {
-    let slides = &content.deck.as_ref()?.slides;
-    let slide = slides.iter().find(|slide| slide.page == page)?;
-    let scene = content
-        .scenes
-        .iter()
-        .find(|scene| Some(&scene.name) == slide.scene.as_ref())?;
-    Some((scene, scene.play.as_ref()?))
-}
-
-/// Writes `edits` of a scene, which depend on what it plays.
-fn write(
-    deck: &Inputs,
-    page: &str,
-    edits: impl FnOnce(&Scene, &Play) -> Result<Vec<Edit>, String>,
-) -> Result<Changed, Refusal> {
-    let content = content(deck);
-    let (scene, play) = on_page(&content, page).ok_or_else(nothing)?;
-    let files = in_texts(deck, edits(scene, play).map_err(Refusal::Cannot)?)?;
-    checked(
-        deck,
-        page,
-        files,
-        format!("scenes.toml, scene.{}", scene.name),
-    )
+fn write_sentences(
+    transaction: &mut Transaction<'_>,
+    scene: &Scene,
+    sentences: &[Sentence],
+) -> Result<(), EditError> {
+    let edit = lines::write(scene, sentences).map_err(EditError::from_message)?;
+    transaction.edit_spans(vec![edit])
 }

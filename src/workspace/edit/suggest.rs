@@ -1,640 +1,693 @@
-//! Turns values of a moment into conditions that hold in it.
+//! Generates conditions that hold for selected values of a world, each with an English description.
 //!
-//! The same values can be read in several ways: "replica 1 has balance 110", or "two replicas
-//! differ in balance". A reading consists of [facts](Fact) about one value or about two. They are
-//! said of exactly these actors, of some, or of all actors of a role.
+//! The same values can be described in several ways: "replica 1 has balance 110", or "two replicas
+//! differ in balance". A condition is a conjunction of [facts](Fact) about one value or about two.
+//! It is stated for exactly the selected actors, for some actors, or for all actors of a role.
 
 use crate::diagnostic::with_article;
 use crate::protocol::program::{RegisterId, RoleId};
 use crate::protocol::show;
 use crate::protocol::value::{ActorId, Value, members};
 use crate::simulation::world::{Rules, World};
+use crate::workspace::edit::template::Template;
 use serde::{Deserialize, Serialize};
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// One way to read some values.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Reading {
-    /// What they say, in plain English.
-    pub words: String,
-    /// The same as a run tells it: `{a}` is one of the actors.
-    pub say: String,
-    /// A condition that holds now.
-    pub holds: String,
-    /// The condition that holds whenever this one does not.
-    pub fails: String,
-}
-
-/// The readings of some values, the most likely ones first.
-#[derive(Debug, Default)]
-pub struct Readings {
-    /// Those about all actors of a role.
-    pub of_everybody: Vec<Reading>,
-    /// Those about any actors of their roles.
-    pub of_some: Vec<Reading>,
-    /// Those about exactly these actors.
-    pub of_these: Vec<Reading>,
-}
-
-/// Something that is true of one value, or of two. Its texts call the actors `{0}`, `{1}`, …
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Fact {
-    words: String,
-    /// All of these are true.
-    is: Vec<Comparison>,
-}
-
-/// `{0}.balance = 110`: two values, and what they have to do with each other.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Comparison(String, &'static str, String);
-
-/// The signs of comparisons, each with its opposite.
-const SIGNS: [(&str, &str); 5] = [
-    ("=", "!="),
-    ("<", ">="),
-    (">", "<="),
-    ("in", "not in"),
-    ("agree", "disagree"),
-];
-
-impl Comparison {
-    fn opposite(&self) -> Comparison {
-        let mut signs = SIGNS
-            .into_iter()
-            .flat_map(|(one, other)| [(one, other), (other, one)]);
-        let sign = signs.find(|(one, _)| *one == self.1);
-        Comparison(
-            self.0.clone(),
-            sign.map_or(self.1, |(_, other)| other),
-            self.2.clone(),
-        )
-    }
-
-    fn written(&self) -> String {
-        let Comparison(one, sign, other) = self;
-        match *sign {
-            "not in" => format!("not {one} in {other}"),
-            "agree" => format!("agree({one}, {other})"),
-            "disagree" => format!("not agree({one}, {other})"),
-            _ => format!("{one} {sign} {other}"),
-        }
-    }
-}
-
-/// A value that somebody has chosen.
-struct Chosen<'w> {
-    /// The position of its actor among those that hold chosen values.
-    who: usize,
-    /// The name of its register.
-    name: &'w str,
-    value: &'w Value,
-    /// The value at the beginning.
-    first: &'w Value,
-}
-
-impl Chosen<'_> {
-    fn written(&self) -> String {
-        format!("{{{}}}.{}", self.who, self.name)
-    }
-}
-
-/// A moment, and the actors whose values somebody has chosen.
-struct Moment<'w> {
-    rules: Rules<'w>,
-    actors: Vec<ActorId>,
-    chosen: Vec<Chosen<'w>>,
-}
-
-/// In how many ways something is said about each of several values.
-const WAYS: usize = 4;
+/// With several values, only this many facts about each are used. Each combination uses the facts
+/// of the same rank, because all mixtures would be exponentially many.
+const RANKS_MAX: usize = 4;
 /// The maximum number of values that are all compared with each other.
 const COMPARED_MAX: usize = 4;
-/// The maximum number of members of a list or a set of which it is said that they are in it.
-const INSIDE_MAX: usize = 3;
+/// The maximum number of members of a list or set that get a fact of their own.
+const MEMBERS_MAX: usize = 3;
 
-/// Finds conditions about these values of a world. `first` is the world in which everything begins.
-pub fn readings(
+/// A condition in the protocol language, with its description.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Condition {
+    /// Its meaning in plain English.
+    pub description: String,
+    /// The same for the `say` line of a claim, in which `{a}` names a bound actor.
+    pub say: String,
+    /// Its source code.
+    pub expression: String,
+    /// The source code of its negation.
+    pub negation: String,
+}
+
+/// Conditions about the same values. Each list has the most likely one first.
+#[derive(Debug, Default)]
+pub struct Suggestions {
+    /// Those about all actors of a role.
+    pub universal: Vec<Condition>,
+    /// Those about any actors of the selected roles.
+    pub existential: Vec<Condition>,
+    /// Those about exactly the selected actors.
+    pub specific: Vec<Condition>,
+}
+
+/// Generates conditions about these values of `world`. `initial` is the protocol's first world.
+pub fn generate_conditions(
     rules: Rules<'_>,
-    first: &World,
+    initial: &World,
     world: &World,
     values: &[(ActorId, RegisterId)],
-) -> Readings {
+) -> Suggestions {
+    if values.is_empty() {
+        return Suggestions::default();
+    }
     let mut actors: Vec<ActorId> = values.iter().map(|(actor, _)| *actor).collect();
-    let mut known = BTreeSet::new();
-    actors.retain(|actor| known.insert(*actor));
+    let mut seen = BTreeSet::new();
+    actors.retain(|actor| seen.insert(*actor));
 
-    let chosen = values.iter().map(|(actor, register)| Chosen {
-        who: actors.iter().position(|it| it == actor).unwrap_or(0),
-        name: &rules.role(*actor).registers[*register].name,
+    let values = values.iter().map(|(actor, register)| SelectedValue {
+        actor: actors.iter().position(|it| it == actor).unwrap_or(0),
+        register: &rules.role(*actor).registers[*register].name,
         value: &world.actors[*actor].registers[*register],
-        first: &first.actors[*actor].registers[*register],
+        initial: &initial.actors[*actor].registers[*register],
     });
-    let moment = Moment {
+    let selection = Selection {
         rules,
-        chosen: chosen.collect(),
+        values: values.collect(),
         actors,
     };
-    if moment.chosen.is_empty() {
-        return Readings::default();
-    }
 
-    let facts = moment.facts();
-    Readings {
-        of_everybody: moment.of_everybody(),
-        of_some: facts
-            .iter()
-            .filter_map(|facts| moment.of_some(facts))
+    let combinations = selection.list_fact_combinations();
+    let combinations = || combinations.iter();
+    Suggestions {
+        universal: selection.universal_conditions(),
+        existential: combinations()
+            .filter_map(|facts| selection.existential_condition(facts))
             .collect(),
-        of_these: facts.iter().map(|facts| moment.of_these(facts)).collect(),
+        specific: combinations()
+            .map(|facts| selection.specific_condition(facts))
+            .collect(),
     }
 }
 
-impl Moment<'_> {
-    /// Every way to say something about each of the values.
-    fn facts(&self) -> Vec<Vec<Fact>> {
-        let all: Vec<&Chosen<'_>> = self.chosen.iter().collect();
-        let ways = match all[..] {
-            [one] => self.about(one).len(),
-            _ => WAYS,
-        };
-        let mut found = Vec::new();
-        for way in 0..ways {
-            self.combine(&all, way, &mut Vec::new(), &mut found);
+impl Condition {
+    /// Returns the condition that both hold.
+    pub fn conjoin(&self, other: &Condition) -> Condition {
+        Condition {
+            description: format!("{}, and {}", self.description, other.description),
+            say: format!("{}, and {}", self.say, other.say),
+            expression: format!("{} and {}", self.expression, other.expression),
+            negation: format!("{} or {}", self.negation, other.negation),
         }
-        found
     }
 
-    /// Adds everything that can be said about the values that are `left`: one after the other, or
-    /// together with another one.
-    fn combine(
+    /// Creates a condition whose description names no bound actor.
+    fn new(description: String, expression: String, negation: String) -> Condition {
+        Condition {
+            say: description.clone(),
+            description,
+            expression,
+            negation,
+        }
+    }
+}
+
+/// Something that is true of one value, or of two.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Fact {
+    statement: Statement,
+    /// The statement is true if all of these are.
+    comparisons: Vec<Comparison>,
+}
+
+/// A fact in English. Its form decides how it can be merged with others.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Statement {
+    /// `ACTOR has PROPERTY`, where the property mentions no actor.
+    Has { actor: usize, property: String },
+    /// `ACTOR and ACTOR PREDICATE`.
+    Pair {
+        actors: [usize; 2],
+        predicate: Template,
+    },
+    /// Any other sentence.
+    Other(Template),
+}
+
+/// Two operands and their relation: `ACTOR.balance = 110`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Comparison(Template, Relation, Template);
+
+/// A relation of the protocol language.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Relation {
+    Equal,
+    NotEqual,
+    Less,
+    AtLeast,
+    Greater,
+    AtMost,
+    In,
+    NotIn,
+    Agree,
+    Disagree,
+}
+
+/// A value that the author has selected.
+struct SelectedValue<'w> {
+    /// The index of its actor in [`Selection::actors`].
+    actor: usize,
+    /// The name of its register.
+    register: &'w str,
+    value: &'w Value,
+    /// The value of the register in the protocol's first world.
+    initial: &'w Value,
+}
+
+/// The selected values, and their actors in the order of selection.
+struct Selection<'w> {
+    rules: Rules<'w>,
+    actors: Vec<ActorId>,
+    values: Vec<SelectedValue<'w>>,
+}
+
+impl Statement {
+    fn to_template(&self) -> Template {
+        let actor = Template::from_actor;
+        match self {
+            Statement::Has {
+                actor: index,
+                property,
+            } => actor(*index) + " has " + property.as_str(),
+            Statement::Pair { actors, predicate } => {
+                actor(actors[0]) + " and " + &actor(actors[1]) + " " + predicate
+            }
+            Statement::Other(sentence) => sentence.clone(),
+        }
+    }
+
+    fn as_property(&self) -> Option<&str> {
+        match self {
+            Statement::Has { property, .. } => Some(property),
+            _ => None,
+        }
+    }
+}
+
+impl Relation {
+    fn negate(self) -> Relation {
+        match self {
+            Relation::Equal => Relation::NotEqual,
+            Relation::NotEqual => Relation::Equal,
+            Relation::Less => Relation::AtLeast,
+            Relation::AtLeast => Relation::Less,
+            Relation::Greater => Relation::AtMost,
+            Relation::AtMost => Relation::Greater,
+            Relation::In => Relation::NotIn,
+            Relation::NotIn => Relation::In,
+            Relation::Agree => Relation::Disagree,
+            Relation::Disagree => Relation::Agree,
+        }
+    }
+
+    fn to_source(self, left: &str, right: &str) -> String {
+        match self {
+            Relation::Equal => format!("{left} = {right}"),
+            Relation::NotEqual => format!("{left} != {right}"),
+            Relation::Less => format!("{left} < {right}"),
+            Relation::AtLeast => format!("{left} >= {right}"),
+            Relation::Greater => format!("{left} > {right}"),
+            Relation::AtMost => format!("{left} <= {right}"),
+            Relation::In => format!("{left} in {right}"),
+            Relation::NotIn => format!("not {left} in {right}"),
+            Relation::Agree => format!("agree({left}, {right})"),
+            Relation::Disagree => format!("not agree({left}, {right})"),
+        }
+    }
+}
+
+impl SelectedValue<'_> {
+    /// Returns `ACTOR.register`.
+    fn to_operand(&self) -> Template {
+        Template::from_actor(self.actor) + "." + self.register
+    }
+
+    /// Returns `count(ACTOR.register)`.
+    fn to_count_operand(&self) -> Template {
+        Template::from_text("count(") + &self.to_operand() + ")"
+    }
+
+    /// Returns the name of the register as readers see it.
+    fn register_label(&self) -> String {
+        self.register.replace('_', " ")
+    }
+
+    /// Compares the register with a constant, given as source code.
+    fn compare_with_literal(&self, relation: Relation, literal: &str) -> Comparison {
+        Comparison(self.to_operand(), relation, Template::from_text(literal))
+    }
+
+    /// Returns the fact that the actor has `property`.
+    fn property_fact(&self, property: String, comparisons: Vec<Comparison>) -> Fact {
+        let actor = self.actor;
+        Fact {
+            statement: Statement::Has { actor, property },
+            comparisons,
+        }
+    }
+}
+
+impl<'w> Selection<'w> {
+    /// Lists the sets of facts that cover each value once, the most likely set first.
+    fn list_fact_combinations(&self) -> Vec<Vec<Fact>> {
+        let values: Vec<&SelectedValue<'_>> = self.values.iter().collect();
+        let n_ranks = match values[..] {
+            [only] => self.facts_about_value(only).len(),
+            _ => RANKS_MAX,
+        };
+        let mut combinations = Vec::new();
+        for rank in 0..n_ranks {
+            self.extend_combination(&values, rank, &mut Vec::new(), &mut combinations);
+        }
+        combinations
+    }
+
+    /// Adds to `combinations` each way of extending `facts` to the `remaining` values. A value is
+    /// covered by its own fact of this `rank`, or by a fact that relates it to another value.
+    fn extend_combination(
         &self,
-        left: &[&Chosen<'_>],
-        way: usize,
+        remaining: &[&SelectedValue<'_>],
+        rank: usize,
         facts: &mut Vec<Fact>,
-        found: &mut Vec<Vec<Fact>>,
+        combinations: &mut Vec<Vec<Fact>>,
     ) {
-        let Some((one, rest)) = left.split_first() else {
-            if !found.contains(facts) {
-                found.push(facts.clone());
+        let Some((first, rest)) = remaining.split_first() else {
+            if !combinations.contains(facts) {
+                combinations.push(facts.clone());
             }
             return;
         };
 
-        let about = self.about(one);
-        if let Some(fact) = about.get(way).or(about.first()) {
+        let own_facts = self.facts_about_value(first);
+        if let Some(fact) = own_facts.get(rank).or(own_facts.first()) {
             facts.push(fact.clone());
-            self.combine(rest, way, facts, found);
+            self.extend_combination(rest, rank, facts, combinations);
             facts.pop();
         }
 
-        for (nth, other) in rest.iter().enumerate() {
-            // Of many values, only those of two actors are compared, if they have the same name.
-            let are_many = self.chosen.len() > COMPARED_MAX;
-            if are_many && (one.name != other.name || self.actors.len() > 2) {
+        for (index, partner) in rest.iter().enumerate() {
+            // Many values have too many pairings, so only the obvious one is tried: the same
+            // register of two actors.
+            let are_many = self.values.len() > COMPARED_MAX;
+            if are_many && (first.register != partner.register || self.actors.len() > 2) {
                 continue;
             }
-            let rest = [&rest[..nth], &rest[nth + 1..]].concat();
-            for fact in self.about_two(one, other) {
+            let rest = [&rest[..index], &rest[index + 1..]].concat();
+            for fact in self.facts_about_pair(first, partner) {
                 facts.push(fact);
-                self.combine(&rest, way, facts, found);
+                self.extend_combination(&rest, rank, facts, combinations);
                 facts.pop();
             }
         }
     }
 
-    /// What can be said of one value, the most likely first.
-    fn about(&self, one: &Chosen<'_>) -> Vec<Fact> {
-        let (of, name) = (one.written(), plain(one.name));
-        let fact = |words: String, left: &str, sign, right: &str| Fact {
-            words: format!("{{{}}} has {words}", one.who),
-            is: vec![Comparison(left.to_string(), sign, right.to_string())],
-        };
-
-        let inside = match one.value {
-            Value::List(all) => all.clone(),
-            Value::Set(all) => members(*all).map(Value::Actor).collect(),
-            Value::Table(first, all) => return self.about_table(one, *first, all),
+    /// Lists the facts about one value, the most likely one first.
+    fn facts_about_value(&self, selected: &SelectedValue<'_>) -> Vec<Fact> {
+        let elements = match selected.value {
+            Value::List(elements) => elements.clone(),
+            Value::Set(set) => members(*set).map(Value::Actor).collect(),
+            Value::Table(first, entries) => {
+                return self.facts_about_table(selected, *first, entries);
+            }
             _ => Vec::new(),
         };
-        let count = inside.len().to_string();
-
+        let name = selected.register_label();
         let mut facts = Vec::new();
-        if let Some(value) = self.written(one.value) {
-            facts.push(fact(
-                format!("{name} {}", self.shown(one.value)),
-                &of,
-                "=",
-                &value,
-            ));
+
+        if let Some(literal) = self.value_to_source(selected.value) {
+            let property = format!("{name} {}", self.display_value(selected.value));
+            let comparison = selected.compare_with_literal(Relation::Equal, &literal);
+            facts.push(selected.property_fact(property, vec![comparison]));
         }
 
-        if let Some(first) = self.written(one.first).filter(|_| one.value != one.first) {
-            let words = match one.first {
+        let initial = self.value_to_source(selected.initial);
+        if let Some(initial) = initial.filter(|_| selected.value != selected.initial) {
+            let property = match selected.initial {
                 Value::None => format!("some {name}"),
-                _ if !inside.is_empty() => format!("something in {name}"),
-                _ => format!(
-                    "{} other than {}",
-                    with_article(&name),
-                    self.shown(one.first)
-                ),
+                _ if !elements.is_empty() => format!("something in {name}"),
+                other => {
+                    let other = self.display_value(other);
+                    format!("{} other than {other}", with_article(&name))
+                }
             };
-            facts.push(fact(words, &of, "!=", &first));
+            let comparison = selected.compare_with_literal(Relation::NotEqual, &initial);
+            facts.push(selected.property_fact(property, vec![comparison]));
         }
 
-        if inside.len() > 1 {
-            let words = format!("{count} or more in {name}");
-            facts.push(fact(words, &format!("count({of})"), ">=", &count));
-        }
-
-        if !inside.is_empty() {
-            facts.push(fact(
-                format!("{count} in {name}"),
-                &format!("count({of})"),
-                "=",
-                &count,
-            ));
-        }
-
-        for (nth, value) in inside.iter().enumerate().take(INSIDE_MAX) {
-            let Some(written) = self.written(value) else {
-                break;
-            };
-            let shown = self.shown(value);
-
-            if nth == 0 && matches!(one.value, Value::List(_)) {
-                let words = format!("{shown} first in {name}");
-                facts.push(fact(words, &format!("{of}[1]"), "=", &written));
-            }
-            facts.push(fact(format!("{shown} in {name}"), &written, "in", &of));
-        }
-
+        facts.extend(self.facts_about_elements(selected, &elements));
         facts
     }
 
-    /// What can be said of a table: all its places together, and each of them.
-    fn about_table(&self, one: &Chosen<'_>, first: ActorId, values: &[Value]) -> Vec<Fact> {
-        let name = plain(one.name);
-        let places: Vec<Fact> = (first.0..)
-            .map(ActorId)
-            .zip(values)
-            .filter_map(|(place, value)| {
-                let place = Value::Actor(place);
-                let at = format!("{}[{}]", one.written(), self.written(&place)?);
-                let (value, shown) = (self.written(value)?, self.shown(value));
-                Some(Fact {
-                    words: format!(
-                        "{{{}}} has {name} {shown} for {}",
-                        one.who,
-                        self.shown(&place)
-                    ),
-                    is: vec![Comparison(at, "=", value)],
-                })
-            })
-            .collect();
-
-        let whole = Fact {
-            words: format!("{{{}}} has {name} {}", one.who, self.shown(one.value)),
-            is: places.iter().flat_map(|fact| fact.is.clone()).collect(),
+    /// Lists the facts about the size and the first elements of a list or a set.
+    fn facts_about_elements(&self, selected: &SelectedValue<'_>, elements: &[Value]) -> Vec<Fact> {
+        let name = selected.register_label();
+        let mut facts = Vec::new();
+        let mut add = |property, left, relation, right| {
+            facts.push(selected.property_fact(property, vec![Comparison(left, relation, right)]));
         };
 
-        [vec![whole], places].concat()
+        let count = elements.len();
+        for (count_min, amount, relation) in [
+            (2, format!("{count} or more"), Relation::AtLeast),
+            (1, format!("{count}"), Relation::Equal),
+        ] {
+            if count >= count_min {
+                let property = format!("{amount} in {name}");
+                let literal = Template::from_text(&count.to_string());
+                add(property, selected.to_count_operand(), relation, literal);
+            }
+        }
+
+        for (index, element) in elements.iter().enumerate().take(MEMBERS_MAX) {
+            let Some(literal) = self.value_to_source(element) else {
+                break;
+            };
+            let (literal, text) = (Template::from_text(&literal), self.display_value(element));
+            if index == 0 && matches!(selected.value, Value::List(_)) {
+                let property = format!("{text} first in {name}");
+                let head = selected.to_operand() + "[1]";
+                add(property, head, Relation::Equal, literal.clone());
+            }
+            let property = format!("{text} in {name}");
+            add(property, literal, Relation::In, selected.to_operand());
+        }
+        facts
     }
 
-    /// What can be said of two values together.
-    fn about_two(&self, one: &Chosen<'_>, other: &Chosen<'_>) -> Vec<Fact> {
-        let [a, b] = [one, other].map(Chosen::written);
+    /// Lists the fact about a whole table, and one about each entry. `first` is the first key.
+    fn facts_about_table(
+        &self,
+        selected: &SelectedValue<'_>,
+        first: ActorId,
+        entries: &[Value],
+    ) -> Vec<Fact> {
+        let name = selected.register_label();
+        let keys = (first.0..).map(|id| Value::Actor(ActorId(id)));
+        let entry_facts = keys.zip(entries).filter_map(|(key, value)| {
+            let entry = selected.to_operand() + "[" + self.value_to_source(&key)?.as_str() + "]";
+            let literal = Template::from_text(&self.value_to_source(value)?);
+            let (value, key) = (self.display_value(value), self.display_value(&key));
+            let comparisons = vec![Comparison(entry, Relation::Equal, literal)];
+            Some(selected.property_fact(format!("{name} {value} for {key}"), comparisons))
+        });
+        let entry_facts: Vec<Fact> = entry_facts.collect();
 
-        match (one.value, other.value) {
+        // The language has no literal for a table.
+        let comparisons = entry_facts.iter().flat_map(|it| it.comparisons.clone());
+        let property = format!("{name} {}", self.display_value(selected.value));
+        let whole = selected.property_fact(property, comparisons.collect());
+        [vec![whole], entry_facts].concat()
+    }
+
+    /// Lists the facts that relate two values.
+    fn facts_about_pair(&self, left: &SelectedValue<'_>, right: &SelectedValue<'_>) -> Vec<Fact> {
+        let pair = ValuePair { left, right };
+        let operands = || [left.to_operand(), right.to_operand()];
+        let differ = || pair.relation_fact("differ in", Relation::NotEqual);
+
+        match (left.value, right.value) {
             (Value::None, _) | (_, Value::None) => Vec::new(),
-            (Value::Table(first, mine), Value::Table(_, yours)) => {
-                // What the two know about one of them.
-                [one.who, other.who]
-                    .into_iter()
-                    .filter_map(|who| {
-                        let place = usize::from(self.actors[who].0.checked_sub(first.0)?);
-                        let [a, b] = [&a, &b].map(|it| format!("{it}[{{{who}}}]"));
-                        let order = mine.get(place)?.cmp(yours.get(place)?);
-                        Some(compared(
-                            one,
-                            other,
-                            &format!(" for {{{who}}}"),
-                            a,
-                            order,
-                            b,
-                        ))
-                    })
-                    .collect()
+
+            // Only the entries for the two actors themselves are compared.
+            (Value::Table(first, lefts), Value::Table(_, rights)) => {
+                let keys = [left.actor, right.actor].into_iter();
+                let facts = keys.filter_map(|key| {
+                    let index = usize::from(self.actors[key].0.checked_sub(first.0)?);
+                    let order = lefts.get(index)?.cmp(rights.get(index)?);
+                    let entries = operands().map(|it| it + "[" + &Template::from_actor(key) + "]");
+                    Some(pair.order_fact(entries, order, Some(key)))
+                });
+                facts.collect()
             }
 
-            (Value::Number(mine), Value::Number(yours)) => {
-                let order = mine.cmp(yours);
-                let differ = order
-                    .is_ne()
-                    .then(|| related(one, other, "differ in", a.clone(), "!=", b.clone()));
-                let compared = compared(one, other, "", a, order, b);
-                [compared].into_iter().chain(differ).collect()
+            (Value::Number(a), Value::Number(b)) => {
+                let order = pair.order_fact(operands(), a.cmp(b), None);
+                [order].into_iter().chain((a != b).then(differ)).collect()
             }
 
-            (Value::List(mine), Value::Number(yours)) => {
-                let order = mine.len().cmp(&usize::try_from(*yours).unwrap_or(0));
-                vec![compared(one, other, "", format!("count({a})"), order, b)]
+            (Value::List(list), Value::Number(number)) => {
+                let order = list.len().cmp(&usize::try_from(*number).unwrap_or(0));
+                vec![pair.order_fact([left.to_count_operand(), right.to_operand()], order, None)]
             }
 
-            (Value::Word(_) | Value::Actor(_), Value::List(all)) => {
-                let (is, sign) = if all.contains(one.value) {
-                    ("is in", "in")
-                } else {
-                    ("is not in", "not in")
-                };
-                let [mine, yours] =
-                    [one, other].map(|it| format!("{} of {{{}}}", plain(it.name), it.who));
-                vec![Fact {
-                    words: format!("{mine} {is} {yours}"),
-                    is: vec![Comparison(a, sign, b)],
-                }]
+            (Value::Word(_) | Value::Actor(_), Value::List(list)) => {
+                vec![pair.membership_fact(list.contains(left.value))]
             }
 
-            // Everything else says something only about two registers with the same name.
-            _ if one.name != other.name => Vec::new(),
-            (mine, yours) if mine == yours => vec![compared(one, other, "", a, Ordering::Equal, b)],
+            // The remaining facts only make sense for two registers of the same name.
+            _ if left.register != right.register => Vec::new(),
+            (a, b) if a == b => vec![pair.order_fact(operands(), Ordering::Equal, None)],
 
-            (Value::List(mine), Value::List(yours)) => {
-                let is_prefix = mine.iter().zip(yours).all(|(mine, yours)| mine == yours);
-                let disagree = (!is_prefix)
-                    .then(|| related(one, other, "disagree in", a.clone(), "disagree", b.clone()));
-                let differ = related(one, other, "differ in", a, "!=", b);
-                disagree.into_iter().chain([differ]).collect()
+            (Value::List(lefts), Value::List(rights)) => {
+                let is_prefix = lefts.iter().zip(rights).all(|(a, b)| a == b);
+                let disagree =
+                    (!is_prefix).then(|| pair.relation_fact("disagree in", Relation::Disagree));
+                disagree.into_iter().chain([differ()]).collect()
             }
 
             _ => {
-                // They differ, or one has a value that the other has not.
-                let has = |has: &Chosen<'_>, lacks: &Chosen<'_>| {
-                    let value = self.written(has.value)?;
-                    let words = format!("{} {}", plain(has.name), self.shown(has.value));
-                    Some(Fact {
-                        words: format!(
-                            "{{{}}} has {words}, but {{{}}} has not",
-                            has.who, lacks.who
-                        ),
-                        is: vec![
-                            Comparison(has.written(), "=", value.clone()),
-                            Comparison(lacks.written(), "!=", value),
-                        ],
-                    })
-                };
-
-                let differ = related(one, other, "differ in", a, "!=", b);
-                let both = [Some(differ), has(one, other), has(other, one)];
-                both.into_iter().flatten().collect()
+                let exclusive = [(left, right), (right, left)].into_iter();
+                let exclusive = exclusive.filter_map(|(a, b)| self.exclusive_value_fact(a, b));
+                [differ()].into_iter().chain(exclusive).collect()
             }
         }
     }
 
-    /// The facts about exactly these actors.
-    fn of_these(&self, facts: &[Fact]) -> Reading {
-        let words = told(facts);
-        let words = words
-            .iter()
-            .map(|words| filled(words, |who| self.shown(&Value::Actor(self.actors[who]))));
-        let (holds, fails) = both(facts, |who| {
-            self.written(&Value::Actor(self.actors[who]))
-                .unwrap_or_default()
-        });
-        let words = words.collect::<Vec<_>>().join(", and ");
-        Reading {
-            say: words.clone(),
-            words,
-            holds,
-            fails,
-        }
-    }
-
-    /// The same about any actors of their roles. `None` if there are no others.
-    fn of_some(&self, facts: &[Fact]) -> Option<Reading> {
-        let Rules { program, cluster } = self.rules;
-        let roles = self.actors.iter().map(|actor| cluster.role(*actor));
-        let letters = self.letters();
-        let mut who: BTreeMap<RoleId, Vec<(usize, &String)>> = BTreeMap::new();
-        for ((nth, role), letter) in roles.enumerate().zip(&letters) {
-            who.entry(role).or_default().push((nth, letter));
-        }
-        if letters.len() < self.actors.len() || who.keys().all(|it| cluster.of(*it).count() == 1) {
-            return None;
-        }
-
-        // Two actors that are said to be alike must not be one and the same.
-        let mut all = Vec::new();
-        for own in who.values() {
-            for (nth, (one, letter)) in own.iter().enumerate() {
-                for (other, its_letter) in &own[nth + 1..] {
-                    if self.could_be_one(*one, *other) {
-                        all.push(Fact {
-                            words: String::new(),
-                            is: vec![Comparison((*letter).clone(), "!=", (*its_letter).clone())],
-                        });
-                    }
-                }
-            }
-        }
-        all.extend_from_slice(facts);
-
-        let (holds, fails) = both(&all, |who| letters[who].clone());
-        let who = who.iter().map(|(role, own)| {
-            let letters: Vec<&str> = own.iter().map(|(_, letter)| letter.as_str()).collect();
-            format!("{} in {}", letters.join(", "), program.roles[*role].plural)
-        });
-        let who = who.collect::<Vec<_>>().join(", ");
-        let say = told(facts);
-        let say = say
-            .iter()
-            .map(|words| filled(words, |who| format!("{{{}}}", letters[who])));
-        Some(Reading {
-            say: say.collect::<Vec<_>>().join(", and "),
-            words: self.words_of_some(facts),
-            holds: format!("some {who}: {holds}"),
-            fails: format!("all {who}: {fails}"),
+    /// Returns the fact that `owner` has its value, and `other` does not.
+    fn exclusive_value_fact(
+        &self,
+        owner: &SelectedValue<'_>,
+        other: &SelectedValue<'_>,
+    ) -> Option<Fact> {
+        let literal = self.value_to_source(owner.value)?;
+        let (name, value) = (owner.register_label(), self.display_value(owner.value));
+        let sentence = Template::from_actor(owner.actor)
+            + format!(" has {name} {value}, but ").as_str()
+            + &Template::from_actor(other.actor)
+            + " has not";
+        Some(Fact {
+            statement: Statement::Other(sentence),
+            comparisons: vec![
+                owner.compare_with_literal(Relation::Equal, &literal),
+                other.compare_with_literal(Relation::NotEqual, &literal),
+            ],
         })
     }
 
-    fn could_be_one(&self, one: usize, other: usize) -> bool {
-        let of = |who: usize| self.chosen.iter().filter(move |it| it.who == who);
-        !of(one).any(|it| of(other).any(|its| its.name == it.name && its.value != it.value))
+    /// States the facts for exactly the selected actors.
+    fn specific_condition(&self, facts: &[Fact]) -> Condition {
+        let actor = |index: usize| Value::Actor(self.actors[index]);
+        let description = render_statements(facts, |index| self.display_value(&actor(index)));
+        let (expression, negation) = render_conjunction(collect_comparisons(facts), |index| {
+            self.value_to_source(&actor(index)).unwrap_or_default()
+        });
+        Condition::new(description, expression, negation)
     }
 
-    /// `two servers have state leader`, `a client has request x, and a server has request y`
-    fn words_of_some(&self, facts: &[Fact]) -> String {
-        let role = |who: usize| self.rules.role(self.actors[who]);
-        let are_two = self.actors.len() == 2 && role(0).name == role(1).name;
-        let facts = told(facts);
-
-        let mut known: Vec<usize> = Vec::new();
-        let mut said: Vec<String> = Vec::new();
-
-        for fact in &facts {
-            // Two actors of whom the same is said are mentioned together.
-            let is_said_of = |who: &str, other: &str| {
-                let rest = fact.strip_prefix(who);
-                let same = rest.map(|rest| format!("{other}{rest}"));
-                are_two && same.is_some_and(|same| facts.contains(&same))
-            };
-
-            if is_said_of("{1} has", "{0} has") {
-                continue;
-            }
-
-            let two = if known.len() == 2 {
-                "they".to_string()
-            } else {
-                format!("two {}", role(0).plural)
-            };
-            let mut words = fact.clone();
-            if are_two {
-                words = words.replace("{0} and {1}", &two);
-            }
-            if is_said_of("{0} has", "{1} has") {
-                words = words.replace("{0} has", &format!("{two} have"));
-            }
-
-            if !words.contains('{') {
-                known = vec![0, 1];
-            }
-
-            said.push(filled(&words, |who| {
-                let name = &role(who).name;
-                let same: Vec<usize> = known
-                    .iter()
-                    .filter(|it| role(**it).name == *name)
-                    .copied()
-                    .collect();
-                known.extend((!known.contains(&who)).then_some(who));
-
-                match same.iter().position(|it| *it == who) {
-                    None if same.is_empty() => with_article(name),
-                    None => format!("another {name}"),
-                    Some(_) if same.len() == 1 => format!("the {name}"),
-                    Some(0) => format!("the first {name}"),
-                    Some(1) => format!("the second {name}"),
-                    Some(_) => format!("the last {name}"),
-                }
-            }));
-        }
-
-        said.join(", and ")
-    }
-
-    /// What is true of all actors of a role, if each of them holds a value that has been chosen.
-    fn of_everybody(&self) -> Vec<Reading> {
+    /// States the facts for any actors of the same roles. Returns `None` if there are no others.
+    fn existential_condition(&self, facts: &[Fact]) -> Option<Condition> {
         let Rules { program, cluster } = self.rules;
-        let role = cluster.role(self.actors[0]);
-        let everybody = &program.roles[role].plural;
-        let number = cluster.of(role).count();
-        let is_everybody = self.actors.iter().all(|it| cluster.role(*it) == role);
-
-        let letters = self.letters();
-        let [a, b, ..] = &letters[..] else {
-            return Vec::new();
-        };
-
-        if !is_everybody || self.actors.len() < number || number == 1 {
-            return Vec::new();
+        let variables = self.list_free_variable_names();
+        let mut by_role: BTreeMap<RoleId, Vec<usize>> = BTreeMap::new();
+        for (index, actor) in self.actors.iter().enumerate() {
+            by_role.entry(cluster.role(*actor)).or_default().push(index);
         }
-
-        let mut readings = Vec::new();
-        let Chosen { name, value, .. } = self.chosen[0];
-        if self
-            .chosen
-            .iter()
-            .all(|it| (it.name, it.value) == (name, value))
-        {
-            readings.push(about_all(
-                format!("all {everybody} have the same {}", plain(name)),
-                format!("all {a}, {b} in {everybody}: {a}.{name} = {b}.{name}"),
-                format!("some {a}, {b} in {everybody}: {a}.{name} != {b}.{name}"),
-            ));
-        }
-
-        // What is said of the first is true of each.
-        let of = |who: usize| self.chosen.iter().filter(move |it| it.who == who);
-        let others: BTreeSet<String> = (1..number)
-            .flat_map(of)
-            .flat_map(|it| self.about(it))
-            .map(|fact| fact.words)
-            .collect();
-        let each: Vec<Vec<Fact>> = of(0)
-            .map(|it| {
-                self.about(it)
-                    .into_iter()
-                    .filter(|fact| {
-                        let mut same =
-                            (1..number).map(|who| fact.words.replace("{0}", &format!("{{{who}}}")));
-                        same.all(|words| others.contains(&words))
-                    })
-                    .collect::<Vec<Fact>>()
-            })
-            .collect();
-
-        for way in 0..WAYS {
-            let facts: Vec<Fact> = each
-                .iter()
-                .filter_map(|all| all.get(way).or(all.first()))
-                .cloned()
-                .collect();
-
-            if facts.len() < each.len() {
-                break;
-            }
-
-            let words = facts
-                .iter()
-                .map(|fact| fact.words.replace("{0} has", "have"))
-                .collect::<Vec<_>>()
-                .join(" and ");
-            let (holds, fails) = both(&facts, |_| a.clone());
-            readings.push(about_all(
-                format!("all {everybody} {words}"),
-                format!("all {a} in {everybody}: {holds}"),
-                format!("some {a} in {everybody}: {fails}"),
-            ));
-        }
-
-        readings.extend(self.sum(everybody, a));
-        readings
-    }
-
-    /// What all actors have together: `sum(a in accounts: a.balance) = 110`.
-    fn sum(&self, everybody: &str, letter: &str) -> Option<Reading> {
-        let sum = self
-            .chosen
-            .iter()
-            .map(|it| match it.value {
-                Value::Number(number) => Some(*number),
-                _ => None,
-            })
-            .sum::<Option<i32>>()?;
-
-        let names: BTreeSet<&str> = self.chosen.iter().map(|it| it.name).collect();
-        if names.len() * self.actors.len() != self.chosen.len() {
+        let are_unique = by_role.keys().all(|role| cluster.of(*role).count() == 1);
+        if variables.len() < self.actors.len() || are_unique {
             return None;
         }
 
-        let names: Vec<&str> = names.into_iter().collect();
-        let parts: Vec<String> = names
-            .iter()
-            .map(|name| format!("{letter}.{name}"))
-            .collect();
-        let all = format!("sum({letter} in {everybody}: {})", parts.join(" + "));
-        let what = plain(&names.join(" and "));
+        // Without these, one actor could be bound to both variables.
+        let mut distinct = Vec::new();
+        for actors in by_role.values() {
+            for (position, first) in actors.iter().enumerate() {
+                let others = actors[position + 1..].iter();
+                for second in others.filter(|second| self.have_same_values(*first, **second)) {
+                    let [first, second] = [*first, *second].map(Template::from_actor);
+                    distinct.push(Comparison(first, Relation::NotEqual, second));
+                }
+            }
+        }
+        let comparisons = distinct.iter().chain(collect_comparisons(facts));
+        let (body, negation) = render_conjunction(comparisons, |index| variables[index].clone());
 
-        Some(about_all(
-            format!("the {everybody} have {what} {sum} together"),
-            format!("{all} = {sum}"),
-            format!("{all} != {sum}"),
+        let bindings = by_role.iter().map(|(role, actors)| {
+            let names: Vec<&str> = actors.iter().map(|index| &*variables[*index]).collect();
+            format!("{} in {}", names.join(", "), program.roles[*role].plural)
+        });
+        let bindings = bindings.collect::<Vec<_>>().join(", ");
+        Some(Condition {
+            description: self.describe_with_roles(facts),
+            say: render_statements(facts, |index| format!("{{{}}}", variables[index])),
+            expression: format!("some {bindings}: {body}"),
+            negation: format!("all {bindings}: {negation}"),
+        })
+    }
+
+    /// Whether two actors agree in all registers that are selected for both.
+    fn have_same_values(&self, first: usize, second: usize) -> bool {
+        self.values_of_actor(first).all(|a| {
+            let mut others = self.values_of_actor(second);
+            others.all(|b| a.register != b.register || a.value == b.value)
+        })
+    }
+
+    fn values_of_actor(&self, actor: usize) -> impl Iterator<Item = &SelectedValue<'w>> {
+        self.values.iter().filter(move |it| it.actor == actor)
+    }
+
+    /// Describes facts with roles instead of names: `two servers have state leader`, or `a client
+    /// has request x, and a server has request y`.
+    fn describe_with_roles(&self, facts: &[Fact]) -> String {
+        let role = |index: usize| self.rules.role(self.actors[index]);
+        let are_peers = self.actors.len() == 2 && role(0).name == role(1).name;
+        let statements = merge_statements(facts);
+        let is_shared = |property: &str| {
+            let owners = statements.iter().filter_map(Statement::as_property);
+            are_peers && owners.filter(|other| *other == property).count() == 2
+        };
+
+        let mut mentioned: Vec<usize> = Vec::new();
+        let mut sentences: Vec<String> = Vec::new();
+        for statement in &statements {
+            let both = match mentioned.len() {
+                2 => Template::from_text("they "),
+                _ => Template::from_text(&format!("two {} ", role(0).plural)),
+            };
+            let sentence = match statement {
+                Statement::Has { actor: 1, property } if is_shared(property) => continue,
+                Statement::Has { property, .. } if is_shared(property) => {
+                    both + "have " + property.as_str()
+                }
+                Statement::Pair {
+                    actors: [0, 1],
+                    predicate,
+                } if are_peers => both + predicate,
+                _ => statement.to_template(),
+            };
+            if !sentence.mentions_actors() {
+                mentioned = vec![0, 1];
+            }
+            sentences.push(sentence.render(|actor| self.refer_to_actor(actor, &mut mentioned)));
+        }
+        sentences.join(", and ")
+    }
+
+    /// Returns `a server`, `another server` or `the first server`, and adds it to `mentioned`.
+    fn refer_to_actor(&self, actor: usize, mentioned: &mut Vec<usize>) -> String {
+        let role_name = |index: usize| &self.rules.role(self.actors[index]).name;
+        let name = role_name(actor);
+        let mut peers = mentioned.clone();
+        peers.retain(|other| role_name(*other) == name);
+        if !mentioned.contains(&actor) {
+            mentioned.push(actor);
+        }
+
+        match peers.iter().position(|other| *other == actor) {
+            None if peers.is_empty() => with_article(name),
+            None => format!("another {name}"),
+            Some(_) if peers.len() == 1 => format!("the {name}"),
+            Some(0) => format!("the first {name}"),
+            Some(1) => format!("the second {name}"),
+            Some(_) => format!("the last {name}"),
+        }
+    }
+
+    /// Lists conditions about a whole role, if exactly its actors are selected.
+    fn universal_conditions(&self) -> Vec<Condition> {
+        let Rules { program, cluster } = self.rules;
+        let role = cluster.role(self.actors[0]);
+        let plural = &program.roles[role].plural;
+        let n_actors = cluster.of(role).count();
+        let is_one_role = self.actors.iter().all(|it| cluster.role(*it) == role);
+        if !is_one_role || self.actors.len() < n_actors || n_actors == 1 {
+            return Vec::new();
+        }
+        let [a, b, ..] = &self.list_free_variable_names()[..] else {
+            return Vec::new();
+        };
+
+        let mut conditions = Vec::new();
+        let first = &self.values[0];
+        let (name, value) = (first.register, first.value);
+        if (self.values.iter()).all(|it| (it.register, it.value) == (name, value)) {
+            conditions.push(Condition::new(
+                format!("all {plural} have the same {}", first.register_label()),
+                format!("all {a}, {b} in {plural}: {a}.{name} = {b}.{name}"),
+                format!("some {a}, {b} in {plural}: {a}.{name} != {b}.{name}"),
+            ));
+        }
+
+        let shared = self.list_shared_facts();
+        for rank in 0..RANKS_MAX {
+            let facts = shared.iter().map(|it| it.get(rank).or(it.first()).cloned());
+            let Some(facts) = facts.collect::<Option<Vec<Fact>>>() else {
+                break;
+            };
+            let properties = facts.iter().filter_map(|fact| fact.statement.as_property());
+            let properties = properties.collect::<Vec<_>>().join(" and have ");
+            let (body, negation) = render_conjunction(collect_comparisons(&facts), |_| a.clone());
+            conditions.push(Condition::new(
+                format!("all {plural} have {properties}"),
+                format!("all {a} in {plural}: {body}"),
+                format!("some {a} in {plural}: {negation}"),
+            ));
+        }
+
+        conditions.extend(self.sum_condition(plural, a));
+        conditions
+    }
+
+    /// For each value of the first actor, lists its facts that are true of all other actors, too.
+    fn list_shared_facts(&self) -> Vec<Vec<Fact>> {
+        let others = self.values.iter().filter(|value| value.actor != 0);
+        let facts = others.flat_map(|value| self.facts_about_value(value));
+        let statements: Vec<Statement> = facts.map(|fact| fact.statement).collect();
+
+        let is_shared = |fact: &Fact| {
+            fact.statement.as_property().is_some_and(|property| {
+                (1..self.actors.len()).all(|actor| {
+                    let property = property.to_string();
+                    statements.contains(&Statement::Has { actor, property })
+                })
+            })
+        };
+        let facts = self.values_of_actor(0).map(|it| self.facts_about_value(it));
+        let shared = facts.map(|facts| facts.into_iter().filter(is_shared).collect());
+        shared.collect()
+    }
+
+    /// Returns `sum(a in accounts: a.balance) = 110`, if the same numbers are selected for all.
+    fn sum_condition(&self, plural: &str, variable: &str) -> Option<Condition> {
+        let numbers = self.values.iter().map(|it| match it.value {
+            Value::Number(number) => Some(*number),
+            _ => None,
+        });
+        let total = numbers.sum::<Option<i32>>()?;
+
+        let names: BTreeSet<&str> = self.values.iter().map(|it| it.register).collect();
+        if names.len() * self.actors.len() != self.values.len() {
+            return None;
+        }
+
+        let terms: Vec<String> = names.iter().map(|it| format!("{variable}.{it}")).collect();
+        let sum = format!("sum({variable} in {plural}: {})", terms.join(" + "));
+        let labels = Vec::from_iter(names).join(" and ").replace('_', " ");
+        Some(Condition::new(
+            format!("the {plural} have {labels} {total} together"),
+            format!("{sum} = {total}"),
+            format!("{sum} != {total}"),
         ))
     }
 
-    /// Names for members that mean nothing else in the protocol.
-    fn letters(&self) -> Vec<String> {
+    /// Lists the letters that the protocol uses neither as a value nor as a limit.
+    fn list_free_variable_names(&self) -> Vec<String> {
         let Rules { program, .. } = self.rules;
         let limits = program.limits.iter().map(|(name, _)| name);
         let used: BTreeSet<&String> = program.words.iter().chain(limits).collect();
@@ -642,156 +695,164 @@ impl Moment<'_> {
         letters.filter(|letter| !used.contains(letter)).collect()
     }
 
-    /// A value as people read it.
-    fn shown(&self, value: &Value) -> String {
+    /// Formats a value for a description.
+    fn display_value(&self, value: &Value) -> String {
         let Rules { program, cluster } = self.rules;
         match value {
-            Value::Actor(who) => show::written(program, cluster, *who),
+            Value::Actor(actor) => show::written(program, cluster, *actor),
             _ => show::untranslated(program, cluster, value),
         }
     }
 
-    /// A value as a protocol has it. `None` if it has no name there.
-    fn written(&self, value: &Value) -> Option<String> {
+    /// Returns the literal for a value, if the protocol language has one.
+    fn value_to_source(&self, value: &Value) -> Option<String> {
         let Rules { program, cluster } = self.rules;
-        let all = |all: &[Value]| {
-            let all: Option<Vec<String>> = all.iter().map(|it| self.written(it)).collect();
-            Some(all?.join(", "))
+        let join = |values: &[Value]| {
+            let literals = values.iter().map(|value| self.value_to_source(value));
+            Some(literals.collect::<Option<Vec<String>>>()?.join(", "))
         };
         Some(match value {
             Value::None => "none".to_string(),
             Value::Number(number) => number.to_string(),
             Value::Word(word) => program.words[usize::from(*word)].clone(),
-            Value::Actor(who) => {
-                let role = &program.roles[cluster.role(*who)].name;
-                format!("{role}({})", cluster.number(*who))
+            Value::Actor(actor) => {
+                let role = &program.roles[cluster.role(*actor)].name;
+                format!("{role}({})", cluster.number(*actor))
             }
             Value::Set(set) => {
-                let set: Vec<Value> = members(*set).map(Value::Actor).collect();
-                format!("{{{}}}", all(&set)?)
+                let actors: Vec<Value> = members(*set).map(Value::Actor).collect();
+                format!("{{{}}}", join(&actors)?)
             }
-            Value::List(list) => format!("[{}]", all(list)?),
+            Value::List(list) => format!("[{}]", join(list)?),
             Value::Record(_) | Value::Table(..) | Value::Truth(_) => return None,
         })
     }
 }
 
-/// Says that two values are the same, or which of them is lower. `of` is what they are about.
-fn compared(
-    one: &Chosen<'_>,
-    other: &Chosen<'_>,
-    of: &str,
-    a: String,
-    order: Ordering,
-    b: String,
-) -> Fact {
-    let (is, sign, than) = match order {
-        Ordering::Less => ("a lower", "<", "than"),
-        Ordering::Greater => ("a higher", ">", "than"),
-        Ordering::Equal => ("the same", "=", "as"),
-    };
-
-    let mut fact = related(one, other, &format!("have {is}"), a, sign, b);
-    let (me, you, name) = (one.who, other.who, plain(one.name));
-    fact.words = if me == you {
-        format!("{{{me}}} has {is} {name} {than} {}", plain(other.name))
-    } else if one.name != other.name {
-        format!(
-            "{{{me}}} has {is} {name} {than} {{{you}}} has {}",
-            plain(other.name)
-        )
-    } else if order.is_eq() {
-        fact.words + of
-    } else {
-        format!("{{{me}}} has {is} {name}{of} than {{{you}}}")
-    };
-
-    fact
+/// Two selected values that a fact relates.
+struct ValuePair<'s> {
+    left: &'s SelectedValue<'s>,
+    right: &'s SelectedValue<'s>,
 }
 
-/// Says what two values have to do with each other: `two replicas differ in balance`.
-fn related(
-    one: &Chosen<'_>,
-    other: &Chosen<'_>,
-    verb: &str,
-    a: String,
-    sign: &'static str,
-    b: String,
-) -> Fact {
-    // Whoever holds nothing yet does not disagree with anybody.
-    let begins_empty = [one, other]
-        .into_iter()
-        .filter(|it| *it.first == Value::None);
-    let mut is: Vec<Comparison> = begins_empty
-        .map(|it| Comparison(it.written(), "!=", "none".to_string()))
-        .collect();
-    is.push(Comparison(a, sign, b));
-    Fact {
-        words: format!(
-            "{{{}}} and {{{}}} {verb} {}",
-            one.who,
-            other.who,
-            plain(one.name)
-        ),
-        is,
-    }
-}
-
-/// The facts in words. Whatever one actor has is said at once: `{0} has state leader and term 1`.
-fn told(facts: &[Fact]) -> Vec<String> {
-    let mut own: Vec<(&str, String)> = Vec::new();
-    let mut others = Vec::new();
-    for Fact { words, .. } in facts {
-        let Some((who, has)) = words
-            .split_once(" has ")
-            .filter(|(_, has)| !has.contains('{'))
-        else {
-            others.push(words.clone());
-            continue;
+impl ValuePair<'_> {
+    /// Returns a fact like `ACTOR and ACTOR differ in balance`.
+    fn relation_fact(&self, verb: &str, relation: Relation) -> Fact {
+        let ValuePair { left, right } = self;
+        let statement = Statement::Pair {
+            actors: [left.actor, right.actor],
+            predicate: Template::from_text(&format!("{verb} {}", left.register_label())),
         };
-        match own.iter_mut().find(|(known, _)| *known == who) {
-            Some((_, all)) => *all += &format!(" and {has}"),
-            None => own.push((who, has.to_string())),
+        let comparison = Comparison(left.to_operand(), relation, right.to_operand());
+        self.guarded_fact(statement, comparison)
+    }
+
+    /// Returns the fact that two operands are in this `order`. If they are entries of tables,
+    /// `key` is the actor that they are for.
+    fn order_fact(&self, operands: [Template; 2], order: Ordering, key: Option<usize>) -> Fact {
+        let ValuePair { left, right } = self;
+        let (adjective, relation, than) = match order {
+            Ordering::Less => ("a lower", Relation::Less, "than"),
+            Ordering::Greater => ("a higher", Relation::Greater, "than"),
+            Ordering::Equal => ("the same", Relation::Equal, "as"),
+        };
+        let noun = format!("{adjective} {}", left.register_label());
+        let start = Template::from_actor(left.actor) + " has " + noun.as_str();
+        let other = Template::from_actor(right.actor);
+        let for_key = key.map(|key| Template::from_text(" for ") + &Template::from_actor(key));
+        let for_key = for_key.unwrap_or_default();
+
+        let statement = if left.actor == right.actor {
+            Statement::Has {
+                actor: left.actor,
+                property: format!("{noun} {than} {}", right.register_label()),
+            }
+        } else if left.register != right.register {
+            let end = other + " has " + right.register_label().as_str();
+            Statement::Other(start + " " + than + " " + &end)
+        } else if order.is_eq() {
+            Statement::Pair {
+                actors: [left.actor, right.actor],
+                predicate: Template::from_text("have ") + noun.as_str() + &for_key,
+            }
+        } else {
+            Statement::Other(start + &for_key + " than " + &other)
+        };
+        let [left, right] = operands;
+        self.guarded_fact(statement, Comparison(left, relation, right))
+    }
+
+    /// Returns the fact that the left value is, or is not, in the list on the right.
+    fn membership_fact(&self, is_member: bool) -> Fact {
+        let (verb, relation) = if is_member {
+            (" is in ", Relation::In)
+        } else {
+            (" is not in ", Relation::NotIn)
+        };
+        let [element, list] = [self.left, self.right].map(|it| {
+            Template::from_text(&it.register_label()) + " of " + &Template::from_actor(it.actor)
+        });
+        let comparison = Comparison(self.left.to_operand(), relation, self.right.to_operand());
+        Fact {
+            statement: Statement::Other(element + verb + &list),
+            comparisons: vec![comparison],
         }
     }
-    let own = own.into_iter().map(|(who, has)| format!("{who} has {has}"));
-    own.chain(others).collect()
-}
 
-/// A reading about all actors of a role.
-fn about_all(words: String, holds: String, fails: String) -> Reading {
-    Reading {
-        say: words.clone(),
-        words,
-        holds,
-        fails,
+    /// Returns a fact that also requires registers that begin as `none` to be set. An actor that
+    /// has no value yet does not disagree with anybody.
+    fn guarded_fact(&self, statement: Statement, comparison: Comparison) -> Fact {
+        let guards = [self.left, self.right]
+            .into_iter()
+            .filter(|it| *it.initial == Value::None)
+            .map(|it| it.compare_with_literal(Relation::NotEqual, "none"));
+        Fact {
+            statement,
+            comparisons: guards.chain([comparison]).collect(),
+        }
     }
 }
 
-/// A name as people read it.
-fn plain(name: &str) -> String {
-    name.replace('_', " ")
-}
-
-/// A text of a fact, with `{0}` and so on replaced by these names.
-fn filled(text: &str, mut name: impl FnMut(usize) -> String) -> String {
-    let mut parts = text.split('{');
-    let mut filled = parts.next().unwrap_or_default().to_string();
-    for part in parts {
-        let (who, rest) = part.split_once('}').unwrap_or((part, ""));
-        filled += &match who.parse() {
-            Ok(who) => format!("{}{rest}", name(who)),
-            // A set.
-            Err(_) => format!("{{{part}"),
+/// Joins the properties of each actor, `ACTOR has state leader and term 1`, and puts them first.
+fn merge_statements(facts: &[Fact]) -> Vec<Statement> {
+    let mut properties: Vec<(usize, String)> = Vec::new();
+    let mut others = Vec::new();
+    for Fact { statement, .. } in facts {
+        let Statement::Has { actor, property } = statement else {
+            others.push(statement.clone());
+            continue;
         };
+        match properties.iter_mut().find(|(owner, _)| owner == actor) {
+            Some((_, joined)) => *joined += &format!(" and {property}"),
+            None => properties.push((*actor, property.clone())),
+        }
     }
-    filled
+    let merged = properties.into_iter();
+    let merged = merged.map(|(actor, property)| Statement::Has { actor, property });
+    merged.chain(others).collect()
 }
 
-/// All facts as one condition, and its opposite.
-fn both(facts: &[Fact], name: impl Fn(usize) -> String) -> (String, String) {
-    let all: Vec<&Comparison> = facts.iter().flat_map(|fact| &fact.is).collect();
-    let holds: Vec<String> = all.iter().map(|it| filled(&it.written(), &name)).collect();
-    let fails = all.iter().map(|it| filled(&it.opposite().written(), &name));
-    (holds.join(" and "), fails.collect::<Vec<_>>().join(" or "))
+/// Renders facts as one English sentence, with the names that `name_actor` returns.
+fn render_statements(facts: &[Fact], name_actor: impl Fn(usize) -> String) -> String {
+    let statements = merge_statements(facts).into_iter();
+    let sentences = statements.map(|statement| statement.to_template().render(&name_actor));
+    sentences.collect::<Vec<_>>().join(", and ")
+}
+
+fn collect_comparisons(facts: &[Fact]) -> impl Iterator<Item = &Comparison> {
+    facts.iter().flat_map(|fact| &fact.comparisons)
+}
+
+/// Returns the source code of a conjunction, and that of its negation by De Morgan's law.
+fn render_conjunction<'c>(
+    comparisons: impl Iterator<Item = &'c Comparison>,
+    name_actor: impl Fn(usize) -> String,
+) -> (String, String) {
+    let sources = comparisons.map(|Comparison(left, relation, right)| {
+        let [left, right] = [left, right].map(|operand| operand.render(&name_actor));
+        let negation = relation.negate().to_source(&left, &right);
+        (relation.to_source(&left, &right), negation)
+    });
+    let (terms, negations): (Vec<String>, Vec<String>) = sources.unzip();
+    (terms.join(" and "), negations.join(" or "))
 }

@@ -1,0 +1,100 @@
+//! Adds a dropped or pasted image to the files of a deck and to the text of a slide.
+
+use crate::deck::columns::SlideColumn;
+use crate::deck::image::{ENDINGS, FILE_BYTES_MAX, TOTAL_BYTES_MAX, is_image};
+use crate::site::Folder;
+use crate::workspace::edit::fields::find_cell_field;
+use crate::workspace::edit::text::write_field;
+use crate::workspace::edit::{Edit, Outcome};
+use crate::workspace::error::EditError;
+use crate::workspace::parsed::ParsedDeck;
+use crate::workspace::transaction::Transaction;
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use serde::Deserialize;
+
+/// A request to add an image to the end of a slide's text.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct AddImageRequest {
+    /// The path of the page.
+    pub page: String,
+    /// The name of the file on the author's machine.
+    pub name: String,
+    /// Its contents, in Base64.
+    pub data: String,
+}
+
+impl Edit for AddImageRequest {
+    fn page(&self) -> Option<&str> {
+        Some(&self.page)
+    }
+
+    fn apply(
+        &self,
+        transaction: &mut Transaction<'_>,
+        deck: &ParsedDeck,
+    ) -> Result<Outcome, EditError> {
+        let field = find_cell_field(deck, &self.page, SlideColumn::Subtitle)
+            .ok_or_else(|| EditError::from_message("images belong on slides"))?;
+        let image = BASE64_STANDARD
+            .decode(&self.data)
+            .map_err(|_| EditError::from_message("this image has not arrived; try again"))?;
+
+        let files = &transaction.inputs().content;
+        let (stem, extension) = choose_file_name(files, &self.name, &image)
+            .ok_or_else(|| EditError::from_message("no slide can show this kind of file"))?;
+        let file = format!("{stem}.{extension}");
+        check_image_size(files, &file, image.len())?;
+        transaction.add_file_if_missing(&file, image);
+
+        let alt_text = stem.replace('-', " ");
+        let text = format!("{}\n\n![{alt_text}]({file})", field.source);
+        write_field(transaction, &[], &field.location, text.trim_start())?;
+        Ok(Outcome::new(field.location.to_string()))
+    }
+}
+
+/// Applies the limits with which a build reads the folder. Validation does not see them, because
+/// it starts from files in memory.
+fn check_image_size(files: &Folder, name: &str, size: usize) -> Result<(), EditError> {
+    let others = (files.files.iter()).filter(|(other, _)| is_image(other) && *other != name);
+    let total = size + others.map(|(_, bytes)| bytes.len()).sum::<usize>();
+
+    let message = if size > FILE_BYTES_MAX {
+        let limit = FILE_BYTES_MAX >> 20;
+        format!("this image is larger than {limit} MB; scale it down first")
+    } else if total > TOTAL_BYTES_MAX {
+        let limit = TOTAL_BYTES_MAX >> 20;
+        format!("the images of a deck can have {limit} MB in all; scale some down, or remove some")
+    } else {
+        return Ok(());
+    };
+    Err(EditError::from_message(message))
+}
+
+/// Returns a stem and an extension that need no escaping in Markdown or in a URL, and that no
+/// other image has. Returns `None` if `name` is not that of an image.
+fn choose_file_name(files: &Folder, name: &str, image: &[u8]) -> Option<(String, &'static str)> {
+    let (stem, extension) = name.rsplit_once('.')?;
+    let extension = *ENDINGS
+        .iter()
+        .find(|known| known.eq_ignore_ascii_case(extension))?;
+    let words: Vec<&str> = stem
+        .split(|letter: char| !letter.is_ascii_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .collect();
+    let stem = if words.is_empty() {
+        "image".to_string()
+    } else {
+        words.join("-").to_lowercase()
+    };
+
+    // The same image on a second slide shares the file of the first.
+    let numbered = (2..).map(|number| format!("{stem}-{number}"));
+    let stem = [stem.clone()].into_iter().chain(numbered).find(|stem| {
+        let existing = files.files.get(&format!("{stem}.{extension}"));
+        existing.is_none_or(|existing| existing == image)
+    })?;
+    Some((stem, extension))
+}

@@ -1,0 +1,71 @@
+//! The ways in which a request from the editor can fail.
+
+use serde::Serialize;
+
+/// The reason why a request has failed. The deck is unchanged.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(tag = "kind", rename_all = "snake_case")]
+pub enum EditError {
+    /// Somebody else has changed the same text in the meantime.
+    Conflict {
+        /// Their version.
+        current: String,
+    },
+    /// The request is impossible, or would break the deck.
+    Rejected {
+        /// The reasons; at least one.
+        problems: Vec<Problem>,
+    },
+}
+
+/// One reason for rejecting a request. Only errors in the deck have a file.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Problem {
+    /// The problem, in one sentence.
+    pub message: String,
+    /// How to fix it.
+    pub remedy: Option<String>,
+    /// The path of the file within the deck.
+    pub file: Option<String>,
+    /// The line in that file, or the row of a spreadsheet, from 1.
+    pub line: Option<usize>,
+    /// The slide concerned.
+    pub slide: Option<SlideLink>,
+    /// A fix that takes one click.
+    pub replacement: Option<Replacement>,
+}
+
+/// A reference to a slide that readers see.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SlideLink {
+    /// The file name of its page.
+    pub page: String,
+    /// Its headline or title, without markup.
+    pub name: String,
+}
+
+/// A wrong word, and the words that could replace it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Replacement {
+    /// The word as it was typed.
+    pub word: String,
+    /// The candidates; at least one.
+    pub candidates: Vec<String>,
+}
+
+impl EditError {
+    /// Creates a rejection whose reason is not located in any file.
+    pub fn from_message(message: impl Into<String>) -> EditError {
+        let problem = Problem {
+            message: message.into(),
+            ..Problem::default()
+        };
+        EditError::Rejected {
+            problems: vec![problem],
+        }
+    }
+}

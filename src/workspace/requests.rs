@@ -1,0 +1,256 @@
+//! Handles the requests of the editor: answers queries from the parsed deck, and runs each edit as
+//! a transaction.
+
+use crate::workspace::Workspace;
+use crate::workspace::api::{Request, Response};
+use crate::workspace::drafts::{DraftTarget, FieldWithDraft};
+use crate::workspace::edit::fields::list_fields;
+use crate::workspace::edit::slides::{LessonSlides, SlideEdit};
+use crate::workspace::edit::text::{SaveFileRequest, SetTextRequest};
+use crate::workspace::edit::{Edit, claims, picture, shortest_path, slides, story};
+use crate::workspace::error::EditError;
+use crate::workspace::ide::code;
+use crate::workspace::parsed::{ParsedDeck, split_page_path};
+use crate::workspace::slice;
+use crate::workspace::transaction::{FileChange, Transaction, Write};
+use crate::workspace::validate::validate_transaction;
+
+impl Workspace {
+    /// Handles a request from the editor, given as JSON. If it changes files, `write` saves them
+    /// first, and can refuse. Returns the response, and whether files have changed.
+    pub fn handle_request(&mut self, json: &[u8], write: &mut Write<'_>) -> (Response, bool) {
+        let mut has_changed = false;
+        let write = &mut |changes: &[FileChange]| write(changes).map(|()| has_changed = true);
+        let response = serde_json::from_slice(json)
+            .map_err(|error| EditError::from_message(error.to_string()))
+            .and_then(|request| self.dispatch_request(request, write));
+        (response.unwrap_or_else(Response::from), has_changed)
+    }
+
+    fn dispatch_request(
+        &mut self,
+        request: Request,
+        write: &mut Write<'_>,
+    ) -> Result<Response, EditError> {
+        Ok(match request {
+            Request::Texts { page } => Response::Texts {
+                texts: self.list_page_fields(&page)?,
+                history: self.history.status(),
+            },
+            Request::Slides => self.list_all_slides(),
+            Request::File { file } => Response::File {
+                text: slice::text(&self.inputs, &file).map(|source| source.text.clone()),
+                draft: self.drafts.find_for_file(&file).cloned(),
+            },
+            Request::Code(request) => Response::Code {
+                result: code::respond(&self.inputs, &request),
+            },
+            Request::Conditions(request) => Response::Conditions {
+                conditions: claims::suggest_conditions(self.parsed_deck(), &request),
+            },
+            Request::ShortestPath(request) => {
+                let deck = self.parsed.get_or_parse(&mut self.inputs, None);
+                let steps = shortest_path::find_shortest_path(&mut self.inputs, deck, &request)?;
+                Response::ShortestPath { steps }
+            }
+            Request::Picture { page } => {
+                let deck = self.parsed.get_or_parse(&mut self.inputs, None);
+                let picture = picture::list_settings(&self.inputs, deck, &page);
+                Response::Picture { picture }
+            }
+            Request::Story { page } => Response::Story {
+                story: story::list_beats(self.parsed_deck(), &page),
+            },
+            Request::Drafts => Response::Drafts {
+                drafts: self.drafts.list().to_vec(),
+            },
+
+            Request::SetText(request) => self.set_text_or_draft(request, write),
+            Request::SaveFile(request) => self.save_file_or_draft(request, write),
+            Request::AddImage(request) => self.run_edit(&request, write)?,
+            Request::ChangeSlide(request) => {
+                self.run_edit(&SlideEdit::new(request, &self.lessons), write)?
+            }
+            Request::AddCounterexample(request) => self.run_edit(&request, write)?,
+            Request::AddClaim(request) => self.run_edit(&request, write)?,
+            Request::SetQuestion(request) => self.run_edit(&request, write)?,
+            Request::SetStart(request) => self.run_edit(&request, write)?,
+            Request::SetKey(request) => self.run_edit(&request, write)?,
+            Request::SetStory(request) => self.run_edit(&request, write)?,
+            Request::RecordStory(request) => self.run_edit(&request, write)?,
+
+            Request::Undo => self.undo_edit(write)?,
+            Request::Redo => self.redo_edit(write)?,
+            Request::DiscardDraft { id } => {
+                self.drafts.discard(id);
+                Response::DiscardDraft
+            }
+        })
+    }
+
+    /// Patches the files, validates the result once, and then commits or rolls back.
+    fn run_edit(&mut self, edit: &dyn Edit, write: &mut Write<'_>) -> Result<Response, EditError> {
+        let (language, page) = split_page_path(edit.page().unwrap_or_default());
+        let language = language.filter(|_| edit.is_translatable());
+        let before = self.parsed.get_or_parse(&mut self.inputs, language);
+
+        let mut transaction = Transaction::new(&mut self.inputs);
+        let outcome = edit.apply(&mut transaction, before)?;
+        let after = (transaction.has_changes())
+            .then(|| validate_transaction(&mut transaction, before, &outcome, page))
+            .transpose()?;
+        let changes = transaction.commit(write)?;
+
+        if let Some(after) = after {
+            self.parsed.reset_to(after);
+        }
+        self.history.record_edit(outcome.label.clone(), changes);
+        let texts = edit.page().map(|page| self.list_page_fields(page));
+        Ok(Response::Saved {
+            saved: outcome.label,
+            texts: texts.and_then(Result::ok).unwrap_or_default(),
+            history: self.history.status(),
+        })
+    }
+
+    fn set_text_or_draft(&mut self, request: SetTextRequest, write: &mut Write<'_>) -> Response {
+        let (language, _) = split_page_path(&request.page);
+        let deck = self.parsed.get_or_parse(&mut self.inputs, language);
+        let target = DraftTarget::from_field(deck, &request.page, &request.location);
+        // Either the save or a new draft replaces them.
+        (self.drafts).discard_superseded(&target, &request.before, &self.inputs, deck);
+
+        self.run_edit(&request, write)
+            .unwrap_or_else(|error| self.keep_draft(target, request.before, request.text, error))
+    }
+
+    fn save_file_or_draft(&mut self, request: SaveFileRequest, write: &mut Write<'_>) -> Response {
+        if let Some(id) = self.drafts.find_for_file(&request.file).map(|it| it.id) {
+            self.drafts.discard(id);
+        }
+        self.run_edit(&request, write).unwrap_or_else(|error| {
+            let target = DraftTarget::File { file: request.file };
+            self.keep_draft(target, request.before, request.text, error)
+        })
+    }
+
+    fn keep_draft(
+        &mut self,
+        target: DraftTarget,
+        before: String,
+        text: String,
+        error: EditError,
+    ) -> Response {
+        let draft = self.drafts.add(target, before, text, error.clone());
+        let draft = Some(draft.clone());
+        Response::Error { error, draft }
+    }
+
+    fn undo_edit(&mut self, write: &mut Write<'_>) -> Result<Response, EditError> {
+        let undone = self.history.undo(&mut self.inputs, write)?;
+        self.parsed.clear();
+        let history = self.history.status();
+        Ok(Response::Undo { undone, history })
+    }
+
+    fn redo_edit(&mut self, write: &mut Write<'_>) -> Result<Response, EditError> {
+        let redone = self.history.redo(&mut self.inputs, write)?;
+        self.parsed.clear();
+        let history = self.history.status();
+        Ok(Response::Redo { redone, history })
+    }
+
+    /// Returns the deck in its own language.
+    fn parsed_deck(&mut self) -> &ParsedDeck {
+        self.parsed.get_or_parse(&mut self.inputs, None)
+    }
+
+    fn list_page_fields(&mut self, path: &str) -> Result<Vec<FieldWithDraft>, EditError> {
+        let (language, page) = split_page_path(path);
+        let deck = self.parsed.get_or_parse(&mut self.inputs, language);
+        let fields = list_fields(&self.inputs, deck, page)?;
+        Ok(self.drafts.attach_to_fields(fields, &self.inputs, deck))
+    }
+
+    fn list_all_slides(&mut self) -> Response {
+        Response::Slides {
+            slides: slides::list_slides(self.parsed_deck().table.as_ref()),
+            lessons: self.lessons.iter().map(LessonSlides::new).collect(),
+            history: self.history.status(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::site::Inputs;
+    use crate::workspace::Workspace;
+    use crate::workspace::api::Response;
+    use serde_json::json;
+    use std::sync::Arc;
+
+    const SLIDES: &str = "title\tsubtitle\nOne\t\n";
+
+    fn workspace(slides: &str) -> Workspace {
+        let mut deck = Inputs::default();
+        let files = [
+            ("deck.toml", "title = \"A\"\n"),
+            ("slides.tsv", slides),
+            ("photo.svg", "<svg viewBox='0 0 9 9'/>"),
+        ];
+        deck.content.files = files.map(|(name, text)| (name.into(), text.into())).into();
+        let mut workspace = Workspace::new(&[]);
+        workspace.set_inputs(deck);
+        workspace
+    }
+
+    fn save_slides(workspace: &mut Workspace, before: &str, text: &str) -> bool {
+        let request =
+            json!({ "do": "save_file", "file": "slides.tsv", "before": before, "text": text });
+        let (response, has_changed) =
+            workspace.handle_request(request.to_string().as_bytes(), &mut |_| Ok(()));
+        assert_eq!(has_changed, matches!(response, Response::Saved { .. }));
+        has_changed
+    }
+
+    #[test]
+    fn the_deck_is_parsed_once_per_version_and_images_are_not_copied() {
+        let mut workspace = workspace(SLIDES);
+        let image_address = |it: &Workspace| it.inputs().content.files["photo.svg"].as_ptr();
+        let image = image_address(&workspace);
+        // Each parse allocates words of its own.
+        let words = workspace.parsed_deck().content.words.clone();
+        let is_same_parse =
+            |it: &mut Workspace| Arc::ptr_eq(&words, &it.parsed_deck().content.words);
+
+        assert!(!save_slides(&mut workspace, SLIDES, "title\n"));
+        assert!(is_same_parse(&mut workspace), "after a rollback");
+        assert!(save_slides(
+            &mut workspace,
+            SLIDES,
+            &SLIDES.replace("One", "Two")
+        ));
+        assert_eq!(image_address(&workspace), image);
+        assert_eq!(workspace.parsed_deck().slides()[0].name(), "Two");
+
+        let words = workspace.parsed_deck().content.words.clone();
+        workspace.set_inputs(workspace.inputs().clone());
+        assert!(Arc::ptr_eq(&words, &workspace.parsed_deck().content.words));
+    }
+
+    #[test]
+    fn a_broken_deck_can_be_repaired_one_error_at_a_time() {
+        let broken = "title\tsubtitle\nOne\t[a](a.html)\nTwo\t[b](b.html)\n";
+        let mut workspace = workspace(broken);
+        assert!(!save_slides(
+            &mut workspace,
+            broken,
+            &broken.replace("a.html", "c.html")
+        ));
+        assert!(save_slides(
+            &mut workspace,
+            broken,
+            &broken.replace("[a](a.html)", "")
+        ));
+    }
+}

@@ -1,0 +1,164 @@
+//! Decides whether a transaction may be committed, and turns new errors into problems.
+//!
+//! Errors that the deck had before do not count. Otherwise a deck with two errors could not be
+//! repaired one edit at a time.
+
+use crate::deck::columns::COLUMNS;
+use crate::deck::slides::Slide;
+use crate::diagnostic::{Diagnostic, Diagnostics, Place, Severity, any_mistake};
+use crate::scene::Scene;
+use crate::simulation::world::World;
+use crate::site::Inputs;
+use crate::table::tsv;
+use crate::workspace::edit::Outcome;
+use crate::workspace::edit::model_check::search_scene;
+use crate::workspace::error::{EditError, Problem, Replacement, SlideLink};
+use crate::workspace::ide::diagnostics::offered;
+use crate::workspace::parsed::{ParsedDeck, path_in_deck};
+use crate::workspace::slice::{SCENES, all_scenes};
+use crate::workspace::transaction::Transaction;
+
+/// Parses the patched deck and checks it. `page` is the file name of the page being edited.
+///
+/// # Errors
+///
+/// If the deck has new errors, or does not do what `outcome` expects.
+pub fn validate_transaction(
+    transaction: &mut Transaction<'_>,
+    before: &ParsedDeck,
+    outcome: &Outcome,
+    page: &str,
+) -> Result<ParsedDeck, EditError> {
+    let language = before.language.as_deref();
+    let after = transaction.with_patched_deck(|inputs| ParsedDeck::parse(inputs, language));
+    let mut errors = select_new_errors(&after.diagnostics, &before.diagnostics);
+
+    if errors.is_empty() {
+        if let Some(expected) = &outcome.expected_opening {
+            check_opening(&after, page, expected)?;
+        }
+        if let Some(scene) = &outcome.scene_to_search {
+            errors = search_for_new_errors(transaction, scene);
+        }
+    }
+    if errors.is_empty() {
+        return Ok(after);
+    }
+
+    let locator = ErrorLocator {
+        inputs: transaction.inputs(),
+        before,
+        after: &after,
+        page,
+    };
+    let problems = errors.iter().map(|error| locator.describe_error(error));
+    Err(EditError::Rejected {
+        problems: problems.collect(),
+    })
+}
+
+/// Errors are compared by their messages, because an edit shifts the spans behind it.
+fn select_new_errors(after: &[Diagnostic], before: &[Diagnostic]) -> Diagnostics {
+    let is_known = |error: &Diagnostic| before.iter().any(|known| known.message == error.message);
+    let errors = after.iter().filter(|it| it.severity == Severity::Mistake);
+    errors.filter(|error| !is_known(error)).cloned().collect()
+}
+
+fn search_for_new_errors(transaction: &mut Transaction<'_>, scene: &str) -> Diagnostics {
+    let (_, after) = transaction.with_patched_deck(|inputs| search_scene(inputs, scene));
+    if !any_mistake(&after) {
+        return Diagnostics::new();
+    }
+    let (_, before) = transaction.with_original_deck(|inputs| search_scene(inputs, scene));
+    select_new_errors(&after, &before)
+}
+
+/// Checks that all actors are in the `expected` state when the slide opens. They are not if
+/// messages were still in flight then, because `start` delivers all of them.
+fn check_opening(deck: &ParsedDeck, page: &str, expected: &World) -> Result<(), EditError> {
+    let is_expected = deck.find_playing_scene(page).is_ok_and(|(_, play)| {
+        let [actual, expected] = [&play.opening, expected]
+            .map(|world| world.actors.iter().map(|it| (it.alive, &it.registers)));
+        actual.eq(expected)
+    });
+    if is_expected {
+        return Ok(());
+    }
+    Err(EditError::from_message(
+        "A slide opens when every message has arrived. Play on until nothing moves",
+    ))
+}
+
+/// Finds the file and the slide of errors in a patched deck.
+struct ErrorLocator<'a> {
+    inputs: &'a Inputs,
+    before: &'a ParsedDeck,
+    after: &'a ParsedDeck,
+    /// The page being edited.
+    page: &'a str,
+}
+
+impl ErrorLocator<'_> {
+    fn describe_error(&self, error: &Diagnostic) -> Problem {
+        let span = &error.place;
+        let file = path_in_deck(&self.inputs.content, &span.source.path);
+        let line = match span.cell() {
+            Some(cell) => cell.row as usize + 1,
+            None => span.line_and_column().0,
+        };
+        let slide = self.find_affected_slide(file, span).map(|slide| SlideLink {
+            page: slide.page.clone(),
+            name: slide.name().to_string(),
+        });
+
+        let help = error.help.as_ref();
+        let suggestion = help.and_then(|help| help.instead.as_ref());
+        let replacement = suggestion.map(|suggestion| Replacement {
+            word: suggestion.of.clone(),
+            candidates: offered(suggestion.meant.as_ref(), &suggestion.known).to_vec(),
+        });
+        Problem {
+            message: error.message.clone(),
+            remedy: (help.map(|help| help.text.clone())).filter(|text| !text.is_empty()),
+            file: Some(file.to_string()),
+            line: Some(line),
+            slide,
+            replacement: replacement.filter(|it| !it.candidates.is_empty()),
+        }
+    }
+
+    fn find_affected_slide(&self, file: &str, span: &Place) -> Option<&Slide> {
+        if self.after.table.as_ref().is_some_and(|it| it.file == file) {
+            return self.find_slide_by_cell(span);
+        }
+        if file == SCENES {
+            let scenes = all_scenes(&span.source.text);
+            let mut scenes = scenes.iter();
+            let (name, _) = scenes.find(|(_, range)| range.contains(&span.range.start))?;
+            return self.find_slide_by_scene(|scene| scene.name == *name);
+        }
+        self.find_slide_by_scene(|scene| {
+            let play = scene.play.as_ref();
+            play.is_some_and(|play| play.whole.source.path == span.source.path)
+        })
+    }
+
+    fn find_slide_by_cell(&self, span: &Place) -> Option<&Slide> {
+        let table = tsv::read(&span.source, COLUMNS, &mut Diagnostics::new());
+        let index = table.rows.iter().position(|row| {
+            let mut cells = (0..COLUMNS.len()).filter_map(|column| table.cell(row, column));
+            cells.any(|cell| cell.place.range.contains(&span.range.start))
+        })?;
+        let rows = &self.after.table.as_ref()?.rows;
+        let row = rows.iter().find(|row| row.row == index)?;
+        self.after.find_slide_in_row(row)
+    }
+
+    /// Prefers the page being edited among the slides whose scenes match. Looks at the deck before
+    /// the edit, because an error can remove a scene or its protocol from the one after it.
+    fn find_slide_by_scene(&self, is_match: impl Fn(&Scene) -> bool) -> Option<&Slide> {
+        let deck = self.before;
+        let mut slides = deck.find_slide(self.page).into_iter().chain(deck.slides());
+        slides.find(|slide| deck.find_scene(slide).is_some_and(&is_match))
+    }
+}

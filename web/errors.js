@@ -1,0 +1,23 @@
+/**
+ * Creates and describes the errors with which a request to edit a deck fails.
+ *
+ * @import { EditError, Problem } from "./api.js"
+ */
+
+/**
+ * Returns the response for a request that has failed outside of the workspace.
+ * @type {(message: string) => { type: "error", error: EditError, draft: null }}
+ */
+export function rejection(message) {
+  const problem = { message, remedy: null, file: null, line: null, slide: null, replacement: null };
+  return { type: "error", error: { kind: "rejected", problems: [problem] }, draft: null };
+}
+
+/** @param {Problem} problem */
+export const describeProblem = ({ message, remedy }) => remedy ? `${message}: ${remedy}` : message;
+
+/** Returns one line for each problem. @param {EditError} error */
+export function describeError(error) {
+  return error.kind === "conflict" ? "This text has been changed elsewhere in the meantime."
+    : error.problems.map(describeProblem).join("\n");
+}
