@@ -4,13 +4,9 @@ use crate::cli::arguments::Options;
 use crate::cli::lsp::lines::byte_offset;
 use crate::cli::lsp::open::{DeckFile, OpenFiles};
 use crate::cli::lsp::to_lsp::{Converter, code_actions, semantic_tokens};
-use crate::site::Inputs;
-use crate::workspace::ide::complete::completions_at;
+use crate::workspace::Workspace;
 use crate::workspace::ide::highlight::highlight;
-use crate::workspace::ide::hover::hover_at;
 use crate::workspace::ide::is_protocol;
-use crate::workspace::ide::rename::{rename, rename_target};
-use crate::workspace::ide::symbols::{find_definitions, find_references};
 use crate::workspace::slice::text;
 use gen_lsp_types::{self as lsp, LspRequestMethod as Method};
 use line_index::LineIndex;
@@ -33,7 +29,7 @@ pub struct Snapshot {
 
 /// A position in a file of a deck, which has the texts from the editor.
 struct Cursor {
-    deck: Inputs,
+    workspace: Workspace,
     file: String,
     offset: usize,
 }
@@ -82,40 +78,60 @@ impl Snapshot {
         &self,
         params: &lsp::TextDocumentPositionParams,
     ) -> Option<Vec<lsp::CompletionItem>> {
-        let Cursor { deck, file, offset } = self.load_cursor(params)?;
+        let Cursor {
+            workspace,
+            file,
+            offset,
+        } = self.load_cursor(params)?;
         let mut converter = Converter::new(&self.files);
-        let completions = completions_at(&deck, &file, offset).into_iter();
+        let completions = workspace.completions_at(&file, offset).into_iter();
         let items = completions.map(|completion| converter.completion_item(completion));
         Some(items.collect())
     }
 
     fn hover(&self, params: &lsp::TextDocumentPositionParams) -> Option<lsp::Hover> {
-        let Cursor { deck, file, offset } = self.load_cursor(params)?;
-        Some(Converter::new(&self.files).hover(hover_at(&deck, &file, offset)?))
+        let Cursor {
+            workspace,
+            file,
+            offset,
+        } = self.load_cursor(params)?;
+        Some(Converter::new(&self.files).hover(workspace.hover_at(&file, offset)?))
     }
 
     fn definitions(&self, params: &lsp::TextDocumentPositionParams) -> Option<Vec<lsp::Location>> {
-        let Cursor { deck, file, offset } = self.load_cursor(params)?;
-        Some(Converter::new(&self.files).locations(&find_definitions(&deck, &file, offset)))
+        let Cursor {
+            workspace,
+            file,
+            offset,
+        } = self.load_cursor(params)?;
+        Some(Converter::new(&self.files).locations(&workspace.find_definitions(&file, offset)))
     }
 
     fn references(&self, params: &lsp::TextDocumentPositionParams) -> Option<Vec<lsp::Location>> {
-        let Cursor { deck, file, offset } = self.load_cursor(params)?;
-        Some(Converter::new(&self.files).locations(&find_references(&deck, &file, offset)))
+        let Cursor {
+            workspace,
+            file,
+            offset,
+        } = self.load_cursor(params)?;
+        Some(Converter::new(&self.files).locations(&workspace.find_references(&file, offset)))
     }
 
     fn occurrences(
         &self,
         params: &lsp::TextDocumentPositionParams,
     ) -> Option<Vec<lsp::DocumentHighlight>> {
-        let Cursor { deck, file, offset } = self.load_cursor(params)?;
+        let Cursor {
+            workspace,
+            file,
+            offset,
+        } = self.load_cursor(params)?;
         // References are always in a protocol, and a highlight cannot be in another file.
         if !is_protocol(&file) {
             return Some(Vec::new());
         }
 
         let mut converter = Converter::new(&self.files);
-        let spans = find_references(&deck, &file, offset);
+        let spans = workspace.find_references(&file, offset);
         let highlights = spans.iter().map(|span| lsp::DocumentHighlight {
             range: converter.range(span),
             kind: None,
@@ -127,8 +143,12 @@ impl Snapshot {
         &self,
         params: &lsp::TextDocumentPositionParams,
     ) -> Option<lsp::PrepareRenamePlaceholder> {
-        let Cursor { deck, file, offset } = self.load_cursor(params)?;
-        let target = rename_target(&deck, &file, offset)?;
+        let Cursor {
+            workspace,
+            file,
+            offset,
+        } = self.load_cursor(params)?;
+        let target = workspace.rename_target(&file, offset)?;
         Some(lsp::PrepareRenamePlaceholder {
             range: Converter::new(&self.files).range(&target.span),
             placeholder: target.name,
@@ -140,17 +160,23 @@ impl Snapshot {
         params: &lsp::RenameParams,
     ) -> Result<Option<lsp::WorkspaceEdit>, RequestError> {
         let position = &params.text_document_position_params;
-        let Some(Cursor { deck, file, offset }) = self.load_cursor(position) else {
+        let Some(Cursor {
+            workspace,
+            file,
+            offset,
+        }) = self.load_cursor(position)
+        else {
             return Ok(None);
         };
-        let edits = rename(&deck, &file, offset, &params.new_name)
+        let edits = workspace
+            .edits_for_rename(&file, offset, &params.new_name)
             .map_err(|message| (ErrorCode::RequestFailed, message))?;
         Ok(Some(Converter::new(&self.files).workspace_edit(edits)))
     }
 
     fn semantic_tokens(&self, params: &lsp::SemanticTokensParams) -> Option<lsp::SemanticTokens> {
-        let (deck, file) = self.load_deck(&params.text_document.uri)?;
-        let protocol = text(&deck, &file).filter(|_| is_protocol(&file));
+        let (workspace, file) = self.load_workspace(&params.text_document.uri)?;
+        let protocol = text(workspace.inputs(), &file).filter(|_| is_protocol(&file));
         let tokens = protocol.map(|source| semantic_tokens(&source.text, &highlight(&source)));
         Some(lsp::SemanticTokens {
             result_id: None,
@@ -159,18 +185,24 @@ impl Snapshot {
     }
 
     fn load_cursor(&self, params: &lsp::TextDocumentPositionParams) -> Option<Cursor> {
-        let (deck, file) = self.load_deck(&params.text_document.uri)?;
-        let offset = text(&deck, &file).map_or(0, |source| {
+        let (workspace, file) = self.load_workspace(&params.text_document.uri)?;
+        let offset = text(workspace.inputs(), &file).map_or(0, |source| {
             byte_offset(&source.text, &LineIndex::new(&source.text), params.position)
         });
-        Some(Cursor { deck, file, offset })
+        Some(Cursor {
+            workspace,
+            file,
+            offset,
+        })
     }
 
-    /// Returns the deck that a file belongs to, and the name of the file in it.
-    fn load_deck(&self, uri: &lsp::Uri) -> Option<(Inputs, String)> {
+    /// Returns a workspace with the deck that a file belongs to, and the name of the file in it. It
+    /// is not the one of the checks, which may be busy with a build and lags behind the typing.
+    fn load_workspace(&self, uri: &lsp::Uri) -> Option<(Workspace, String)> {
         let file = DeckFile::at(uri.as_ref())?;
-        let deck = self.files.deck(&self.options, &file.deck).ok()?;
-        Some((deck, file.name))
+        let mut workspace = Workspace::default();
+        workspace.set_inputs(self.files.deck(&self.options, &file.deck).ok()?);
+        Some((workspace, file.name))
     }
 }
 

@@ -5,6 +5,8 @@ use crate::cli::arguments::Options;
 use crate::cli::lsp::lines::byte_range;
 use crate::cli::{Failure, files};
 use crate::site::Inputs;
+use crate::workspace::deck_files::{FileKind, classify_file};
+use crate::workspace::ide::is_protocol;
 use gen_lsp_types::{self as lsp, LspNotificationMethod as Method};
 use lsp_server::Notification;
 use serde_json::{Value, from_value};
@@ -29,15 +31,22 @@ impl DeckFile {
         let path = Url::parse(uri).ok()?.to_file_path().ok()?;
         let (folder, name) = (path.parent()?, path.file_name()?.to_str()?);
 
-        let (deck, name) = match name {
-            "deck.toml" | "scenes.toml" | "slides.tsv" | "slides.csv" => (folder, name.to_string()),
-            // `.tsv` or `.csv`
-            _ if folder.ends_with("translations") && name.ends_with("sv") => {
-                (folder.parent()?, format!("translations/{name}"))
+        // A spreadsheet is part of a deck too, but an editor of text would garble it.
+        let is_text = matches!(
+            name.rsplit('.').next()?,
+            "toml" | "tsv" | "csv" | "protocol"
+        );
+        let subfolder = folder.file_name().unwrap_or_default().to_string_lossy();
+        let nested_name = format!("{subfolder}/{name}");
+
+        let (deck, name) = match (classify_file(&nested_name), classify_file(name)) {
+            _ if !is_text => return None,
+            (Some(FileKind::Protocol | FileKind::Translation), _) => {
+                (folder.parent()?, nested_name)
             }
-            _ if !name.ends_with(".protocol") => return None,
-            _ if folder.ends_with("protocols") => (folder.parent()?, format!("protocols/{name}")),
-            _ => (folder, name.to_string()),
+            (_, Some(FileKind::Main)) => (folder, name.to_string()),
+            _ if is_protocol(name) => (folder, name.to_string()),
+            _ => return None,
         };
 
         Some(DeckFile {

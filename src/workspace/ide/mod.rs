@@ -15,6 +15,7 @@ pub mod diagnostics;
 pub mod highlight;
 pub mod hover;
 mod hover_docs;
+mod queries;
 pub mod rename;
 pub mod symbols;
 mod syntax;
