@@ -1,8 +1,10 @@
 //! Shows Synod the values of a moment, and compares what it offers to say about them with what the
 //! authors of the lessons have written.
 
+use crate::edit::respond;
 use crate::lessons::{content, lessons};
 use crate::page::deck_in;
+use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use synod::diagnostic::Source;
@@ -16,6 +18,7 @@ use synod::scene::verdict::decides;
 use synod::simulation::chance::Stream;
 use synod::simulation::claims::holds_in;
 use synod::simulation::world::World;
+use synod::workspace::Workspace;
 use synod::workspace::edit::claims::{ConditionPurpose, suggest_for_values};
 
 /// The number of moments in which conditions are compared, of each kind.
@@ -162,4 +165,18 @@ fn what_the_authors_of_lessons_have_written_is_among_the_readings() {
     println!("{found:?}");
     let sum = |nth: usize| found.values().map(|it| it[nth]).sum::<usize>();
     assert!(10 * sum(1) >= 8 * sum(0), "{found:?}");
+}
+
+/// The most likely condition about these values is one that the language rejects.
+#[test]
+fn an_invalid_first_condition_leaves_the_others() {
+    let mut workspace = Workspace::new(&[]);
+    workspace.set_inputs(deck_in(&lessons()["clocks"]));
+    let values = ["process 1", "process 2", "process 3"].map(|it| [(it, "past"), (it, "clock")]);
+    let request = json!({
+        "do": "conditions", "page": "10.html", "run": "#beat=3", "purpose": "answer",
+        "values": values.concat(),
+    });
+    let response = respond(&mut workspace, &request);
+    assert!(response["conditions"][0].is_object(), "{response}");
 }

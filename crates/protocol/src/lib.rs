@@ -157,12 +157,10 @@ pub fn conditions(
             instead.known.extend(claims);
         }
 
+        // An error in the `goal` line of the first condition lies before its start.
+        let [start, end] = [range.start, range.end].map(|it| it.saturating_sub(starts[nth]));
         own.push(Diagnostic {
-            place: inside(
-                text,
-                place,
-                range.start - starts[nth]..range.end - starts[nth],
-            ),
+            place: inside(text, place, start..end),
             also: Vec::new(),
             ..mistake
         });
