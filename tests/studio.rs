@@ -1,5 +1,4 @@
-//! Makes a lesson like the page for browsers does: its files are in memory, and so is everything
-//! that comes out.
+//! Tests the studio without a browser, by sending it the requests that its page would send.
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -46,7 +45,7 @@ fn run_search_job(studio: &mut Studio) {
     ask(studio, &finish, Files::new());
 }
 
-/// A studio with a new lesson, and its files.
+/// Returns a studio with a new lesson, and the lesson's files.
 fn begun() -> (Studio, Files) {
     let mut studio = Studio::default();
     let (_, files) = ask(&mut studio, &json!({ "type": "newDeck" }), Files::new());
@@ -78,7 +77,7 @@ fn a_lesson_is_made_without_a_disk() {
     assert_eq!(changed.keys().collect::<Vec<_>>(), ["content/slides.tsv"]);
     files.extend(changed);
 
-    // All searches run elsewhere, and their results are remembered here.
+    // The searches run in a second worker, and this one caches their results.
     run_search_job(&mut studio);
     let export = json!({ "type": "export", "format": "zip" });
     let (_, made) = ask(&mut studio, &export, Files::new());
@@ -93,7 +92,7 @@ fn a_lesson_is_made_without_a_disk() {
             .is_some_and(|page| page.contains("Mine"))
     );
 
-    // What comes out is what `synod zip` makes of the same files.
+    // The export equals the output of `synod zip` for the same files.
     let content = files.into_iter();
     let content = content.map(|(name, bytes)| (name.replacen("content/", "", 1), bytes));
     let deck = Inputs {
@@ -156,7 +155,7 @@ fn the_files_that_are_left_out_of_an_archive_are_named() {
     assert_eq!(answer["omitted"], omitted);
 }
 
-/// The page still shows the last good slides, with the mistake.
+/// The last good slides are still served, with the error.
 #[test]
 fn a_broken_claim_is_told_with_its_run() {
     let (mut studio, files) = begun();
@@ -219,14 +218,14 @@ fn add(studio: &mut Studio, files: &[(&str, &str)]) -> Files {
     files
 }
 
-/// Builds the lesson. Returns the answer, and the news for its pages.
+/// Builds the lesson. Returns the response, and the status for its pages.
 fn build(studio: &mut Studio) -> (Value, Value) {
     let (built, _) = ask(studio, &json!({ "type": "build" }), Files::new());
     let news = built["status"].clone();
     (built, news)
 }
 
-/// Every page that the studio serves for a lesson without mistakes, with its name.
+/// Returns the name and HTML of every page of a lesson without errors.
 fn served_pages(studio: &mut Studio) -> Vec<(String, String)> {
     let (_, news) = build(studio);
     assert_eq!(news["mistakes"], "");
@@ -274,7 +273,7 @@ fn scripts_and_templates_of_a_lesson_are_saved_and_exported_but_never_served() {
     assert_eq!(build(&mut studio).0["withheld"], json!([]));
 }
 
-/// Markup that leaves whatever text, attribute, style or script it is in.
+/// Markup that would break out of any text, attribute, style or script.
 const MARKUP: &str = "'\"></style></script></title><img src=stranger onerror=stranger()>";
 
 /// The deck about Paxos has nearly every kind of slide.
@@ -393,7 +392,7 @@ fn a_table_that_excel_has_saved_as_text_gets_a_hint() {
     assert!(mistakes.contains("slides.txt"), "{mistakes}");
 }
 
-/// The page loads them later than the program.
+/// The page downloads the lessons separately from the program.
 #[test]
 fn a_lesson_starts_from_one_that_has_been_loaded() {
     let mut studio = Studio::default();
@@ -417,8 +416,8 @@ fn a_lesson_starts_from_one_that_has_been_loaded() {
     assert_eq!(names, ["content/deck.toml", "content/protocols/a.protocol"]);
 }
 
-/// What a new visitor loads before the first slide can be changed. Hosts compress it with gzip,
-/// which leaves the program as it is.
+/// Measures what a new visitor downloads before the first slide can be edited. Web servers compress
+/// it with gzip, which does not shrink the program any further.
 #[test]
 #[ignore = "slow: tests/run full, which builds the page"]
 fn the_page_is_quickly_loaded() {

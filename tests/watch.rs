@@ -26,7 +26,7 @@ impl Watched {
         self.count(" written, ")
     }
 
-    /// The response to a request for `path` with these headers.
+    /// Sends a request for `path` with these headers, and returns the response.
     fn ask(&self, path: &str, headers: &str) -> String {
         let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("it listens");
         let request = format!("GET {path} HTTP/1.1\r\nConnection: close\r\n{headers}\r\n");
@@ -45,7 +45,7 @@ fn slides(caption: &str) -> String {
     format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\t{caption}\t1\t1\t1\t0\n")
 }
 
-/// The way in which an editor saves a text.
+/// A function that saves a text as some editor does.
 type Save = fn(&Path, &str);
 
 /// The ways in which editors save.
@@ -155,7 +155,7 @@ fn many_saves_are_as_many_builds_and_no_memory() {
     );
 }
 
-/// The memory of a process, in bytes; 0 if the system does not report it.
+/// Returns the resident memory of a process in bytes, or 0 if the system does not report it.
 fn memory(child: &Child) -> u64 {
     let pages = fs::read_to_string(format!("/proc/{}/statm", child.id())).unwrap_or_default();
     pages
@@ -331,7 +331,7 @@ fn an_error_at_the_start_is_waited_out() {
     let folder = deck();
     fs::write(folder.path().join("content/slides.tsv"), "nothing\n").expect("it can be written");
     let watched = Watched::start(folder, &[]);
-    // Mistakes and the port arrive through two pipes, in any order.
+    // Errors and the port arrive through two pipes, in any order.
     watched.until("a mistake", |watched| watched.count("mistake") > 0);
     assert!(
         watched.page("/").contains("synod-live"),
@@ -580,7 +580,8 @@ fn a_watch_says_what_a_fresh_build_says() {
     }
 }
 
-/// Whether the pages are those of a site, if there is one, with these mistakes and warnings.
+/// Returns whether the output equals `site`, if there is one, and open pages show these errors and
+/// warnings.
 fn shows(watched: &Watched, site: Option<&Site>, [mistakes, warnings]: &[String; 2]) -> bool {
     let event = first_event(watched);
     let json = event

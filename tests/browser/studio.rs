@@ -1,4 +1,4 @@
-//! Somebody makes a lesson in the studio, without a network after the first visit.
+//! Browser scenarios for the studio, most of them offline after the first visit.
 
 use crate::deck::root;
 use crate::edit;
@@ -98,14 +98,14 @@ fn respond(mut stream: TcpStream, folder: &Path, others: &Files) -> std::io::Res
 /// The document of the slide in the studio.
 const SLIDE: &str = "document.querySelector('iframe').contentDocument";
 
-/// Waits until the headline is this one, and can be changed.
+/// Waits until the slide has this headline and is editable.
 async fn wait_for_headline(browser: &Browser, words: &str) {
     let is_there =
         format!("!!{SLIDE}?.querySelector('h1[data-edits]')?.textContent.includes('{words}')");
     browser.wait_for(&is_there).await;
 }
 
-/// Clicks the headline and gives it other words.
+/// Clicks the headline and replaces its text.
 async fn change_headline(browser: &Browser, words: &str) {
     type_headline(browser, words).await;
     wait_for_headline(browser, words).await;
@@ -129,7 +129,7 @@ async fn draft_headline(browser: &Browser, words: &str) {
     browser.press(words).await;
 }
 
-/// The archive that the page gives the author after a click on this button.
+/// Clicks a button, and returns the files of the archive that it downloads.
 async fn download(browser: &Browser, button: &str) -> Files {
     // A driver cannot see where a browser puts downloads.
     browser
@@ -148,7 +148,7 @@ async fn download(browser: &Browser, button: &str) -> Files {
     archive::unpack(&made).expect("it is an archive")
 }
 
-/// The files inside the only folder of an archive.
+/// Returns the files inside the only folder of an archive.
 fn inside(files: Files) -> BTreeMap<String, Vec<u8>> {
     let files = files.into_iter();
     let files =
@@ -165,15 +165,15 @@ async fn begin(browser: &Browser) -> Host {
     browser
         .wait_for(&format!("!!{SLIDE}?.querySelector('h1[data-edits]')"))
         .await;
-    // By then, the browser has kept whatever the page needs.
+    // By then, the service worker has cached everything that the page needs.
     browser
         .wait_for("caches.match('code.js').then((kept) => !!kept)")
         .await;
     host
 }
 
-/// A script that concerns the slide instead of the page around it. Not every driver can stay in a
-/// frame that loads another page.
+/// Wraps a script so that its `document` is the slide instead of the studio. Not every driver can
+/// stay in a frame that loads another page.
 fn on_slide(script: &str) -> String {
     format!("((document) => {script})({SLIDE})")
 }
@@ -190,7 +190,7 @@ async fn begin_on_a_picture(browser: &Browser) -> Host {
     host
 }
 
-/// An author clicks a client, says what has happened, and the slide tells it.
+/// An author records a click on a client with a sentence, which becomes the slide's story.
 pub async fn records(browser: &mut Browser) {
     let _host = begin_on_a_picture(browser).await;
     browser.ask(&on_slide(&edit::press("Story"))).await;
@@ -245,13 +245,13 @@ pub async fn broken_claim(browser: &mut Browser) {
     forget_the_network(browser).await;
 }
 
-/// Forgets what the browser says about files that are not there. That is no mistake of the page.
+/// Discards the browser's complaints about failed requests, which are expected offline.
 async fn forget_the_network(browser: &mut Browser) {
     browser.complaints().await;
 }
 
-/// The studio writes into a folder, and takes over what other programs change there. What cannot be
-/// saved is not shown as if it were.
+/// The studio writes into a folder, and picks up changes from other programs. A change that cannot
+/// be saved is not shown as saved.
 pub async fn folder(browser: &mut Browser) {
     let host = Host::start();
     browser.open(&host.address("")).await;
@@ -307,7 +307,7 @@ pub async fn lesson(browser: &mut Browser) {
     host.has_network.store(false, Ordering::Relaxed);
     let lesson = browser.client.current_url().await;
     let lesson = lesson.expect("a page is open").to_string();
-    // A driver that reloads a page may go past what the browser has kept.
+    // When a driver reloads a page, it may bypass the cache.
     browser.open("about:blank").await;
     browser.open(&lesson).await;
     wait_for_headline(browser, "Mine alone").await;

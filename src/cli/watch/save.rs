@@ -1,7 +1,7 @@
-//! Writes what authors change on the pages of a watched deck.
+//! Saves the changes from the editor to the files of a watched deck.
 //!
-//! Only files of the deck are written, and each as a whole: whoever reads one gets either the old
-//! or the new one.
+//! Only files inside the deck are written, and each atomically: a reader gets either the old or the
+//! new contents.
 
 use crate::cli::arguments::Options;
 use crate::cli::{Failure, disk};
@@ -12,15 +12,15 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use tokio::sync::oneshot::Sender;
 
-/// What a page asks, and where the answer goes.
+/// A request from the editor, on its way from the server to the main loop.
 pub struct EditorRequest {
-    /// The question, as JSON.
+    /// The request, as JSON.
     pub body: Vec<u8>,
-    /// Takes the answer.
+    /// The channel for the response.
     pub reply: Sender<Response>,
 }
 
-/// Writes files of a deck, or none of them if one cannot be written.
+/// Saves all changes, or none of them if one file cannot be written.
 pub fn save_files(options: &Options, files: &[FileChange]) -> Result<(), EditError> {
     let mut paths = Vec::new();
     for file in files {
@@ -29,6 +29,7 @@ pub fn save_files(options: &Options, files: &[FileChange]) -> Result<(), EditErr
 
     for (index, (path, file)) in paths.iter().zip(files).enumerate() {
         if let Err(failure) = write_or_remove(path, file.after.as_deref()) {
+            // Roll back the files that have already been written.
             for (path, file) in paths.iter().zip(files).take(index) {
                 let _ = write_or_remove(path, file.before.as_deref());
             }
@@ -38,7 +39,6 @@ pub fn save_files(options: &Options, files: &[FileChange]) -> Result<(), EditErr
     Ok(())
 }
 
-/// Gives a file these contents, or removes it.
 fn write_or_remove(path: &Path, bytes: Option<&[u8]>) -> Result<(), Failure> {
     match bytes {
         Some(bytes) => disk::rewrite(path, bytes),
@@ -46,8 +46,8 @@ fn write_or_remove(path: &Path, bytes: Option<&[u8]>) -> Result<(), Failure> {
     }
 }
 
-/// Where a file of a deck is written. It must be in the folder of the deck, and no other program
-/// may have it open with changes that would be lost.
+/// Returns the real path to which a file of a deck can be written. Fails if that is outside the
+/// deck, or if another program has the file open and would overwrite the change.
 fn resolve_writable_path(content: &Path, name: &str) -> Result<PathBuf, EditError> {
     let path = content.join(name);
     let to_error = |failure: Failure| EditError::from_message(failure.into_message());
@@ -78,7 +78,7 @@ fn resolve_writable_path(content: &Path, name: &str) -> Result<PathBuf, EditErro
     Ok(real)
 }
 
-/// What stands before and after the name of a file in the name of its lock, and whose lock it is.
+/// The prefix and suffix that a program adds to a file's name for its lock file, and the program.
 const LOCK_FILES: [(&str, &str, &str); 3] = [
     (".~lock.", "#", "LibreOffice"),
     ("~$", "", "Excel"),
