@@ -14,16 +14,16 @@ use synod::site::{self, Folder, Inputs};
 use synod::studio::Studio;
 
 /// Sends a request as the page does. Returns the response and its files.
-fn ask(studio: &mut Studio, request: &Value, files: Files) -> (Value, Files) {
+fn send_request(studio: &mut Studio, request: &Value, files: Files) -> (Value, Files) {
     let request = serde_json::from_value(request.clone()).expect("it is a request");
     let (response, files) = studio.handle_request(request, files, &mut |_| {});
     (json!(response), files)
 }
 
 /// Sends a request as the editor does. Returns the response and the changed files.
-fn edit(studio: &mut Studio, request: &Value) -> (Value, Files) {
+fn send_editor_request(studio: &mut Studio, request: &Value) -> (Value, Files) {
     let request = json!({ "type": "edit", "body": request.to_string() });
-    let (response, files) = ask(studio, &request, Files::new());
+    let (response, files) = send_request(studio, &request, Files::new());
     let body = response["body"]
         .as_str()
         .expect("the editor gets a response");
@@ -32,24 +32,24 @@ fn edit(studio: &mut Studio, request: &Value) -> (Value, Files) {
 
 /// Runs the search job in a second studio, and hands its outcome back.
 fn run_search_job(studio: &mut Studio) {
-    let (job, files) = ask(studio, &json!({ "type": "getSearchJob" }), Files::new());
+    let (job, files) = send_request(studio, &json!({ "type": "getSearchJob" }), Files::new());
     let mut worker = Studio::default();
-    ask(
+    send_request(
         &mut worker,
         &json!({ "type": "updateFiles", "removed": [] }),
         files,
     );
     let run = json!({ "type": "runSearchJob", "job": job["job"] });
-    let (response, _) = ask(&mut worker, &run, Files::new());
+    let (response, _) = send_request(&mut worker, &run, Files::new());
     let finish = json!({ "type": "finishSearchJob", "outcome": response["outcome"] });
-    ask(studio, &finish, Files::new());
+    send_request(studio, &finish, Files::new());
 }
 
 /// Returns a studio with a new lesson, and the lesson's files.
-fn begun() -> (Studio, Files) {
+fn studio_with_new_lesson() -> (Studio, Files) {
     let mut studio = Studio::default();
-    let (_, files) = ask(&mut studio, &json!({ "type": "newDeck" }), Files::new());
-    ask(
+    let (_, files) = send_request(&mut studio, &json!({ "type": "newDeck" }), Files::new());
+    send_request(
         &mut studio,
         &json!({ "type": "updateFiles", "removed": [] }),
         files.clone(),
@@ -59,20 +59,21 @@ fn begun() -> (Studio, Files) {
 
 #[test]
 fn a_lesson_is_made_without_a_disk() {
-    let (mut studio, mut files) = begun();
-    let (built, status) = build(&mut studio);
+    let (mut studio, mut files) = studio_with_new_lesson();
+    let (built, status) = build_lesson(&mut studio);
     assert_eq!(status["mistakes"], "");
     assert!(status["pages"]["index.html"].is_string(), "{status}");
     assert!(built["job"].is_number(), "{built}");
 
     // The same requests as those of `synod watch`.
-    let (texts, _) = edit(&mut studio, &json!({ "do": "texts", "page": "index.html" }));
+    let (texts, _) =
+        send_editor_request(&mut studio, &json!({ "do": "texts", "page": "index.html" }));
     let title = &texts["texts"][0];
     let change = json!({
         "do": "set_text", "page": "index.html",
         "spot": title["spot"], "before": title["written"], "text": "Mine",
     });
-    let (saved, changed) = edit(&mut studio, &change);
+    let (saved, changed) = send_editor_request(&mut studio, &change);
     assert!(saved["saved"].is_string(), "{saved}");
     assert_eq!(changed.keys().collect::<Vec<_>>(), ["content/slides.tsv"]);
     files.extend(changed);
@@ -80,12 +81,12 @@ fn a_lesson_is_made_without_a_disk() {
     // The searches run in a second worker, and this one caches their results.
     run_search_job(&mut studio);
     let export = json!({ "type": "export", "format": "zip" });
-    let (_, made) = ask(&mut studio, &export, Files::new());
-    let (built, results) = ask(&mut studio, &json!({ "type": "build" }), Files::new());
+    let (_, made) = send_request(&mut studio, &export, Files::new());
+    let (built, results) = send_request(&mut studio, &json!({ "type": "build" }), Files::new());
     assert_eq!(built["job"], Value::Null);
     assert_eq!(results.keys().collect::<Vec<_>>(), ["content/.checks"]);
     let page = json!({ "type": "getPage", "path": "", "query": "" });
-    let (page, _) = ask(&mut studio, &page, Files::new());
+    let (page, _) = send_request(&mut studio, &page, Files::new());
     assert!(
         page["page"]
             .as_str()
@@ -115,9 +116,9 @@ fn a_lesson_is_made_without_a_disk() {
 
 #[test]
 fn a_saved_copy_can_be_opened_again_however_it_was_packed() {
-    let (mut studio, files) = begun();
-    let (_, packed) = ask(&mut studio, &json!({ "type": "pack" }), Files::new());
-    let (_, unpacked) = ask(&mut studio, &json!({ "type": "unpack" }), packed);
+    let (mut studio, files) = studio_with_new_lesson();
+    let (_, packed) = send_request(&mut studio, &json!({ "type": "pack" }), Files::new());
+    let (_, unpacked) = send_request(&mut studio, &json!({ "type": "unpack" }), packed);
     assert_eq!(unpacked, files);
 
     // Somebody has packed only the folder of the deck.
@@ -125,17 +126,17 @@ fn a_saved_copy_can_be_opened_again_however_it_was_packed() {
     let inner = inner.map(|(name, bytes)| (name.replacen("content/", "", 1), bytes.clone()));
     let inner = archive::pack("my lesson", &inner.collect()).expect("it is small");
     let inner = [("x.zip".to_string(), inner)].into();
-    let (_, unpacked) = ask(&mut studio, &json!({ "type": "unpack" }), inner);
+    let (_, unpacked) = send_request(&mut studio, &json!({ "type": "unpack" }), inner);
     assert_eq!(unpacked, files);
 
     let other = [("x.zip".to_string(), b"no archive".to_vec())].into();
-    let (answer, _) = ask(&mut studio, &json!({ "type": "unpack" }), other);
-    assert!(answer["message"].is_string(), "{answer}");
+    let (response, _) = send_request(&mut studio, &json!({ "type": "unpack" }), other);
+    assert!(response["message"].is_string(), "{response}");
 }
 
 #[test]
 fn the_files_that_are_left_out_of_an_archive_are_named() {
-    let (mut studio, files) = begun();
+    let (mut studio, files) = studio_with_new_lesson();
     let mut all = files.clone();
     let others = [
         "README.md",
@@ -149,26 +150,26 @@ fn the_files_that_are_left_out_of_an_archive_are_named() {
     all.extend(others.map(|name| (name.to_string(), b"x".to_vec())));
     let packed = archive::pack("lesson", &all).expect("it is small");
     let packed = [("x.zip".to_string(), packed)].into();
-    let (answer, unpacked) = ask(&mut studio, &json!({ "type": "unpack" }), packed);
+    let (response, unpacked) = send_request(&mut studio, &json!({ "type": "unpack" }), packed);
     assert_eq!(unpacked, files);
     let omitted = json!([".git/", "README.md", "content/figures/source.drawio"]);
-    assert_eq!(answer["omitted"], omitted);
+    assert_eq!(response["omitted"], omitted);
 }
 
 /// The last good slides are still served, with the error.
 #[test]
 fn a_broken_claim_is_told_with_its_run() {
-    let (mut studio, files) = begun();
+    let (mut studio, files) = studio_with_new_lesson();
     let name = "content/protocols/lock.protocol";
     let claim =
         "\ninvariant kept\n    all s in servers: s.holder = none\n    say \"{s} lends it.\"\n";
     let changed = [(name.to_string(), [&files[name], claim.as_bytes()].concat())].into();
     let take = json!({ "type": "updateFiles", "removed": [] });
-    ask(&mut studio, &take, changed);
+    send_request(&mut studio, &take, changed);
 
-    build(&mut studio);
+    build_lesson(&mut studio);
     run_search_job(&mut studio);
-    let (built, status) = build(&mut studio);
+    let (built, status) = build_lesson(&mut studio);
     let errors = status["mistakes"].as_str().unwrap_or_default();
     assert!(
         errors.contains("lock.protocol") && errors.contains("lends it."),
@@ -177,7 +178,7 @@ fn a_broken_claim_is_told_with_its_run() {
     assert_eq!(built["job"], Value::Null);
 
     let export = json!({ "type": "export", "format": "zip" });
-    let (refusal, _) = ask(&mut studio, &export, Files::new());
+    let (refusal, _) = send_request(&mut studio, &export, Files::new());
     let message = refusal["message"].as_str().unwrap_or_default();
     assert!(
         message.contains(" --> content/protocols/lock.protocol:"),
@@ -186,18 +187,18 @@ fn a_broken_claim_is_told_with_its_run() {
 
     // It can become a slide.
     let keep = json!({ "do": "add_counterexample", "page": "lock.html", "scene": status["scene"] });
-    let (_, changed) = edit(&mut studio, &keep);
+    let (_, changed) = send_editor_request(&mut studio, &keep);
     let scenes = String::from_utf8_lossy(&changed["content/scenes.toml"]);
     assert!(scenes.contains("[scene.kept]"), "{scenes}");
 }
 
 #[test]
 fn what_somebody_has_played_becomes_a_story() {
-    let (mut studio, _) = begun();
-    let question = json!({
+    let (mut studio, _) = studio_with_new_lesson();
+    let request = json!({
         "do": "record_story", "page": "lock.html", "run": "#run=0/1a1/9000", "sentences": [],
     });
-    let (told, files) = edit(&mut studio, &question);
+    let (told, files) = send_editor_request(&mut studio, &request);
     assert!(told["saved"].is_string(), "{told}");
 
     let scenes = String::from_utf8_lossy(&files["content/scenes.toml"]);
@@ -208,32 +209,32 @@ fn what_somebody_has_played_becomes_a_story() {
 }
 
 /// Adds text files to the lesson.
-fn add(studio: &mut Studio, files: &[(&str, &str)]) -> Files {
+fn add_files(studio: &mut Studio, files: &[(&str, &str)]) -> Files {
     let files = files.iter();
     let files: Files = files
         .map(|(name, text)| (name.to_string(), text.as_bytes().to_vec()))
         .collect();
-    let question = json!({ "type": "updateFiles", "removed": [] });
-    ask(studio, &question, files.clone());
+    let request = json!({ "type": "updateFiles", "removed": [] });
+    send_request(studio, &request, files.clone());
     files
 }
 
 /// Builds the lesson. Returns the response, and the status for its pages.
-fn build(studio: &mut Studio) -> (Value, Value) {
-    let (built, _) = ask(studio, &json!({ "type": "build" }), Files::new());
-    let news = built["status"].clone();
-    (built, news)
+fn build_lesson(studio: &mut Studio) -> (Value, Value) {
+    let (built, _) = send_request(studio, &json!({ "type": "build" }), Files::new());
+    let status = built["status"].clone();
+    (built, status)
 }
 
 /// Returns the name and HTML of every page of a lesson without errors.
 fn served_pages(studio: &mut Studio) -> Vec<(String, String)> {
-    let (_, news) = build(studio);
-    assert_eq!(news["mistakes"], "");
-    let names = news["pages"].as_object().expect("there are pages").keys();
+    let (_, status) = build_lesson(studio);
+    assert_eq!(status["mistakes"], "");
+    let names = status["pages"].as_object().expect("there are pages").keys();
     let pages = names.map(|name| {
-        let question = json!({ "type": "getPage", "path": name, "query": "" });
-        let (answer, _) = ask(studio, &question, Files::new());
-        let page = answer["page"].as_str().expect("it is served");
+        let request = json!({ "type": "getPage", "path": name, "query": "" });
+        let (response, _) = send_request(studio, &request, Files::new());
+        let page = response["page"].as_str().expect("it is served");
         (name.clone(), page.to_string())
     });
     pages.collect()
@@ -241,7 +242,7 @@ fn served_pages(studio: &mut Studio) -> Vec<(String, String)> {
 
 #[test]
 fn scripts_and_templates_of_a_lesson_are_saved_and_exported_but_never_served() {
-    let (mut studio, mut files) = begun();
+    let (mut studio, mut files) = studio_with_new_lesson();
     let plain = served_pages(&mut studio);
     let head = "<head><script>stranger('head')</script></head>";
     let own = [
@@ -251,26 +252,26 @@ fn scripts_and_templates_of_a_lesson_are_saved_and_exported_but_never_served() {
         ("templates/print.html", "<body onload='stranger()'></body>"),
         ("templates/notes.txt", "No template"),
     ];
-    files.extend(add(&mut studio, &own));
+    files.extend(add_files(&mut studio, &own));
     assert!(served_pages(&mut studio) == plain);
 
-    let (built, _) = build(&mut studio);
+    let (built, _) = build_lesson(&mut studio);
     let names = own.map(|(name, _)| name.trim_start_matches("templates/"));
     assert_eq!(built["withheld"], json!(names[..4]));
 
-    let (_, packed) = ask(&mut studio, &json!({ "type": "pack" }), Files::new());
-    let (_, unpacked) = ask(&mut studio, &json!({ "type": "unpack" }), packed);
+    let (_, packed) = send_request(&mut studio, &json!({ "type": "pack" }), Files::new());
+    let (_, unpacked) = send_request(&mut studio, &json!({ "type": "unpack" }), packed);
     assert_eq!(unpacked, files);
 
     let export = json!({ "type": "export", "format": "single" });
-    let (_, exported) = ask(&mut studio, &export, Files::new());
+    let (_, exported) = send_request(&mut studio, &export, Files::new());
     let page = exported.into_values().next().expect("it is exported");
     assert!(String::from_utf8_lossy(&page).contains("stranger('head')"));
     assert!(served_pages(&mut studio) == plain);
 
     let remove = json!({ "type": "updateFiles", "removed": own.map(|(name, _)| name) });
-    ask(&mut studio, &remove, Files::new());
-    assert_eq!(build(&mut studio).0["withheld"], json!([]));
+    send_request(&mut studio, &remove, Files::new());
+    assert_eq!(build_lesson(&mut studio).0["withheld"], json!([]));
 }
 
 /// Markup that would break out of any text, attribute, style or script.
@@ -287,7 +288,7 @@ fn styles_words_and_drawings_are_used_but_add_no_markup() {
             let entry = entry.expect("it can be read");
             if let Ok(text) = fs::read_to_string(entry.path()) {
                 let name = format!("{folder}/{}", entry.file_name().display());
-                add(&mut studio, &[(&name, &text)]);
+                add_files(&mut studio, &[(&name, &text)]);
             }
         }
     }
@@ -306,7 +307,7 @@ fn styles_words_and_drawings_are_used_but_add_no_markup() {
         ("content/logo.svg", drawing),
         ("content/deck.toml", &settings),
     ];
-    add(&mut studio, &own);
+    add_files(&mut studio, &own);
 
     let pages = served_pages(&mut studio);
     let is_used = |page: &str| page.contains("Mine") && page.contains(".mine");
@@ -322,19 +323,19 @@ fn styles_words_and_drawings_are_used_but_add_no_markup() {
 
     // Opened as a document, a drawing would run its script.
     for path in ["logo.svg", "content/logo.svg", "../content/logo.svg"] {
-        let question = json!({ "type": "getPage", "path": path, "query": "" });
-        let (answer, _) = ask(&mut studio, &question, Files::new());
-        assert_eq!(answer["page"], Value::Null);
+        let request = json!({ "type": "getPage", "path": path, "query": "" });
+        let (response, _) = send_request(&mut studio, &request, Files::new());
+        assert_eq!(response["page"], Value::Null);
     }
 }
 
 /// The name of a translation is part of the names of its pages, which they contain.
 #[test]
 fn the_name_of_a_translation_adds_no_markup() {
-    let (mut studio, _) = begun();
+    let (mut studio, _) = studio_with_new_lesson();
     let name = "content/translations/de\"><img\tsrc=stranger>.tsv";
     let table = "text\ttranslation\nOne at a time\tDer Reihe nach\n";
-    add(&mut studio, &[(name, table)]);
+    add_files(&mut studio, &[(name, table)]);
     let pages = served_pages(&mut studio);
     assert!(pages.iter().any(|(name, _)| name.contains("stranger")));
     for (name, page) in pages {
@@ -345,7 +346,7 @@ fn the_name_of_a_translation_adds_no_markup() {
 /// A Mac stores `ü` as two characters, and adds hidden files to an archive.
 #[test]
 fn an_archive_from_a_mac_is_read_as_the_command_reads_it() {
-    let (_, mut files) = begun();
+    let (_, mut files) = studio_with_new_lesson();
     let drawing = "<svg xmlns='http://www.w3.org/2000/svg' width='9' height='9'/>";
     files.insert("content/bru\u{308}cke.svg".to_string(), drawing.into());
     let settings = files.get_mut("content/deck.toml").expect("it has settings");
@@ -362,33 +363,33 @@ fn an_archive_from_a_mac_is_read_as_the_command_reads_it() {
 
     let mut studio = Studio::default();
     let packed = [("x.zip".to_string(), packed)].into();
-    let (_, files) = ask(&mut studio, &json!({ "type": "unpack" }), packed);
-    ask(
+    let (_, files) = send_request(&mut studio, &json!({ "type": "unpack" }), packed);
+    send_request(
         &mut studio,
         &json!({ "type": "updateFiles", "removed": [] }),
         files,
     );
-    let (built, news) = build(&mut studio);
-    assert_eq!(news["mistakes"], "");
-    assert_eq!(news["warnings"], "");
+    let (built, status) = build_lesson(&mut studio);
+    assert_eq!(status["mistakes"], "");
+    assert_eq!(status["warnings"], "");
     assert_eq!(built["withheld"], json!([]));
 
     let remove = json!({ "type": "updateFiles", "removed": ["content/bru\u{308}cke.svg"] });
-    ask(&mut studio, &remove, Files::new());
-    assert_ne!(build(&mut studio).1["mistakes"], "");
+    send_request(&mut studio, &remove, Files::new());
+    assert_ne!(build_lesson(&mut studio).1["mistakes"], "");
 }
 
 #[test]
 fn a_table_that_excel_has_saved_as_text_gets_a_hint() {
-    let (mut studio, files) = begun();
+    let (mut studio, files) = studio_with_new_lesson();
     let renamed = [(
         "content/slides.txt".to_string(),
         files["content/slides.tsv"].clone(),
     )];
-    let question = json!({ "type": "updateFiles", "removed": ["content/slides.tsv"] });
-    ask(&mut studio, &question, renamed.into());
-    let (_, news) = build(&mut studio);
-    let mistakes = news["mistakes"].as_str().unwrap_or_default();
+    let request = json!({ "type": "updateFiles", "removed": ["content/slides.tsv"] });
+    send_request(&mut studio, &request, renamed.into());
+    let (_, status) = build_lesson(&mut studio);
+    let mistakes = status["mistakes"].as_str().unwrap_or_default();
     assert!(mistakes.contains("slides.txt"), "{mistakes}");
 }
 
@@ -402,7 +403,7 @@ fn a_lesson_starts_from_one_that_has_been_loaded() {
         ("lessons/two/protocols/a.protocol", "role a\n"),
     ];
     let lessons = lessons.map(|(name, text)| (name.to_string(), text.into()));
-    let (known, _) = ask(
+    let (known, _) = send_request(
         &mut studio,
         &json!({ "type": "loadLessons" }),
         lessons.into(),
@@ -411,7 +412,7 @@ fn a_lesson_starts_from_one_that_has_been_loaded() {
     assert_eq!(known["lessons"], expected);
 
     let new = json!({ "type": "newDeck", "lesson": "two" });
-    let (_, files) = ask(&mut studio, &new, Files::new());
+    let (_, files) = send_request(&mut studio, &new, Files::new());
     let names: Vec<&String> = files.keys().collect();
     assert_eq!(names, ["content/deck.toml", "content/protocols/a.protocol"]);
 }

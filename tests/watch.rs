@@ -15,19 +15,19 @@ use std::time::{Duration, Instant};
 use synod::site::{Extras, Inputs, Site};
 
 /// After this time without a build, we assume that there will be none.
-const REST: Duration = Duration::from_millis(700);
+const QUIET_PERIOD: Duration = Duration::from_millis(700);
 
 /// If a busy machine pauses for longer than this in the middle of a save, it looks like two saves,
 /// and the test tries again.
 const SAVE_MAX: Duration = Duration::from_millis(200);
 
 impl Watched {
-    fn builds(&self) -> usize {
+    fn count_builds(&self) -> usize {
         self.count(" written, ")
     }
 
     /// Sends a request for `path` with these headers, and returns the response.
-    fn ask(&self, path: &str, headers: &str) -> String {
+    fn send_get_request(&self, path: &str, headers: &str) -> String {
         let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("it listens");
         let request = format!("GET {path} HTTP/1.1\r\nConnection: close\r\n{headers}\r\n");
         stream.write_all(request.as_bytes()).expect("it reads");
@@ -36,12 +36,12 @@ impl Watched {
         String::from_utf8_lossy(&answer).into_owned()
     }
 
-    fn page(&self, path: &str) -> String {
-        self.ask(path, &format!("Host: 127.0.0.1:{}\r\n", self.port))
+    fn fetch_page(&self, path: &str) -> String {
+        self.send_get_request(path, &format!("Host: 127.0.0.1:{}\r\n", self.port))
     }
 }
 
-fn slides(caption: &str) -> String {
+fn slides_with_caption(caption: &str) -> String {
     format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\t{caption}\t1\t1\t1\t0\n")
 }
 
@@ -49,7 +49,7 @@ fn slides(caption: &str) -> String {
 type Save = fn(&Path, &str);
 
 /// The ways in which editors save.
-const WAYS: [(&str, Save); 6] = [
+const SAVE_METHODS: [(&str, Save); 6] = [
     ("plain", |path, text| {
         fs::write(path, text).expect("it can be written");
     }),
@@ -88,28 +88,34 @@ const WAYS: [(&str, Save); 6] = [
     }),
 ];
 
-fn every_way(arguments: &[&str]) {
+fn assert_one_build_per_save(arguments: &[&str]) {
     let watched = Watched::start(deck(), arguments);
-    let mut ways = WAYS.iter().peekable();
+    let mut ways = SAVE_METHODS.iter().peekable();
     for nth in 0.. {
         let Some((way, save)) = ways.peek().copied() else {
             break;
         };
-        let before = watched.builds();
+        let before = watched.count_builds();
         let caption = format!("Saved {nth} times.");
         let began = Instant::now();
-        save(&watched.path("slides.tsv"), &slides(&caption));
+        save(&watched.path("slides.tsv"), &slides_with_caption(&caption));
         let is_one_save = began.elapsed() < SAVE_MAX;
         let builds = usize::from(*way != "touch");
         if builds == 1 {
-            watched.until(way, |watched| watched.page("/1.html").contains(&caption));
+            watched.until(way, |watched| {
+                watched.fetch_page("/1.html").contains(&caption)
+            });
         }
-        std::thread::sleep(REST);
+        std::thread::sleep(QUIET_PERIOD);
         if !is_one_save {
             continue;
         }
         ways.next();
-        assert_eq!(watched.builds() - before, builds, "{way} {arguments:?}");
+        assert_eq!(
+            watched.count_builds() - before,
+            builds,
+            "{way} {arguments:?}"
+        );
         if builds == 1 {
             let page = fs::read_to_string(watched.folder.path().join("dist/1.html"));
             let page = page.expect("it is written");
@@ -124,31 +130,35 @@ fn every_way(arguments: &[&str]) {
 
 #[test]
 fn every_way_of_saving_is_one_build() {
-    every_way(&[]);
+    assert_one_build_per_save(&[]);
 }
 
 #[test]
 fn every_way_of_saving_is_one_build_where_nothing_is_told() {
-    every_way(&["--poll"]);
+    assert_one_build_per_save(&["--poll"]);
 }
 
 #[test]
 fn many_saves_are_as_many_builds_and_no_memory() {
     let watched = Watched::start(deck(), &[]);
-    let first = watched.builds();
+    let first = watched.count_builds();
     let saves = sized(150, 1_000);
     let mut after_hundred = 0;
     for nth in 1..=saves {
-        watched.save("slides.tsv", &slides(&format!("Save {nth}.")));
-        watched.until("a build", |watched| watched.builds() - first >= nth);
+        watched.save("slides.tsv", &slides_with_caption(&format!("Save {nth}.")));
+        watched.until("a build", |watched| watched.count_builds() - first >= nth);
         if nth == 100 {
-            after_hundred = memory(&watched.child);
+            after_hundred = resident_bytes(&watched.child);
         }
     }
-    std::thread::sleep(REST);
-    assert_eq!(watched.builds() - first, saves);
-    assert!(watched.page("/1.html").contains(&format!("Save {saves}.")));
-    let now = memory(&watched.child);
+    std::thread::sleep(QUIET_PERIOD);
+    assert_eq!(watched.count_builds() - first, saves);
+    assert!(
+        watched
+            .fetch_page("/1.html")
+            .contains(&format!("Save {saves}."))
+    );
+    let now = resident_bytes(&watched.child);
     assert!(
         now < after_hundred + 4_000_000,
         "from {after_hundred} to {now} bytes"
@@ -156,7 +166,7 @@ fn many_saves_are_as_many_builds_and_no_memory() {
 }
 
 /// Returns the resident memory of a process in bytes, or 0 if the system does not report it.
-fn memory(child: &Child) -> u64 {
+fn resident_bytes(child: &Child) -> u64 {
     let pages = fs::read_to_string(format!("/proc/{}/statm", child.id())).unwrap_or_default();
     pages
         .split(' ')
@@ -175,27 +185,27 @@ fn folders_come_and_go() {
         watched.count("there is no folder") == 1
     });
     fs::rename(&away, &content).expect("it can be renamed");
-    watched.save("slides.tsv", &slides("It is back."));
+    watched.save("slides.tsv", &slides_with_caption("It is back."));
     watched.until("a build", |watched| {
-        watched.page("/1.html").contains("It is back.")
+        watched.fetch_page("/1.html").contains("It is back.")
     });
     // Replace the folder with another one, like a checkout may do.
     fs::rename(&content, &away).expect("it can be renamed");
     fs::create_dir(&content).expect("it is new");
     watched.save("deck.toml", "title = \"Another\"\n");
-    watched.save("slides.tsv", &slides("Another."));
+    watched.save("slides.tsv", &slides_with_caption("Another."));
     watched.until("a build", |watched| {
-        watched.page("/1.html").contains("Another.")
+        watched.fetch_page("/1.html").contains("Another.")
     });
-    watched.save("slides.tsv", &slides("Again."));
+    watched.save("slides.tsv", &slides_with_caption("Again."));
     watched.until("a build", |watched| {
-        watched.page("/1.html").contains("Again.")
+        watched.fetch_page("/1.html").contains("Again.")
     });
 }
 
 /// Makes a named pipe. Opening it could block forever.
 #[cfg(unix)]
-fn pipe(path: &Path) {
+fn make_named_pipe(path: &Path) {
     let made = std::process::Command::new("mkfifo").arg(path).status();
     assert!(made.expect("mkfifo starts").success());
 }
@@ -204,24 +214,24 @@ fn pipe(path: &Path) {
 #[test]
 fn a_pipe_among_the_inputs_is_told_and_goes_away() {
     let folder = deck();
-    pipe(&folder.path().join("content/scenes.toml"));
+    make_named_pipe(&folder.path().join("content/scenes.toml"));
     let watched = Watched::start(folder, &[]);
     watched.until("a message", |watched| {
         watched.count("scenes.toml` is a pipe") == 1
     });
     fs::remove_file(watched.path("scenes.toml")).expect("it is there");
-    watched.until("a build", |watched| watched.builds() == 1);
+    watched.until("a build", |watched| watched.count_builds() == 1);
     for name in ["deck.toml", "slides.tsv"] {
         fs::rename(watched.path(name), watched.path("away")).expect("it can be renamed");
-        pipe(&watched.path(name));
+        make_named_pipe(&watched.path(name));
         let told = format!("{name}` is a pipe");
         watched.until("a message", |watched| watched.count(&told) == 1);
         watched.until("an event", |watched| {
-            first_event(watched).contains("is a pipe")
+            read_first_event(watched).contains("is a pipe")
         });
         fs::rename(watched.path("away"), watched.path(name)).expect("it can be renamed");
         watched.until("what is open again", |watched| {
-            first_event(watched).contains("\"mistakes\":\"\"")
+            read_first_event(watched).contains("\"mistakes\":\"\"")
         });
     }
 }
@@ -232,18 +242,18 @@ fn a_pipe_in_the_output_folder_is_told_once_and_goes_away() {
     let watched = Watched::start(deck(), &[]);
     let page = watched.folder.path().join("dist/1.html");
     fs::remove_file(&page).expect("it is there");
-    pipe(&page);
-    watched.save("slides.tsv", &slides("Saved."));
+    make_named_pipe(&page);
+    watched.save("slides.tsv", &slides_with_caption("Saved."));
     watched.until("a message", |watched| {
         watched.count("dist/1.html` is a pipe") == 1
     });
     // Writing is retried, but the error is not repeated.
     std::thread::sleep(Duration::from_millis(4_500));
     assert_eq!(watched.count("dist/1.html` is a pipe"), 1);
-    assert!(first_event(&watched).contains("dist/1.html` is a pipe"));
+    assert!(read_first_event(&watched).contains("dist/1.html` is a pipe"));
     fs::remove_file(&page).expect("it is there");
     watched.until("a build", |watched| {
-        watched.page("/1.html").contains("Saved.")
+        watched.fetch_page("/1.html").contains("Saved.")
     });
     assert!(fs::read_to_string(&page).is_ok_and(|page| page.contains("Saved.")));
 }
@@ -251,58 +261,63 @@ fn a_pipe_in_the_output_folder_is_told_once_and_goes_away() {
 #[test]
 fn mistakes_leave_the_last_good_deck_and_go_away() {
     let watched = Watched::start(deck(), &[]);
-    watched.save("slides.tsv", &slides("A <b> bad one"));
+    watched.save("slides.tsv", &slides_with_caption("A <b> bad one"));
     watched.until("a mistake", |watched| watched.count("1 mistake") == 1);
-    let event = first_event(&watched);
+    let event = read_first_event(&watched);
     assert!(event.contains("slides.tsv:3:"), "{event}");
     assert!(event.contains("^^"), "{event}");
     assert!(
-        watched.page("/1.html").contains("<p>D</p>"),
+        watched.fetch_page("/1.html").contains("<p>D</p>"),
         "the last good deck is served"
     );
-    watched.save("slides.tsv", &slides("A good one"));
+    watched.save("slides.tsv", &slides_with_caption("A good one"));
     watched.until("a build", |watched| {
-        watched.page("/1.html").contains("A good one")
+        watched.fetch_page("/1.html").contains("A good one")
     });
-    assert!(first_event(&watched).contains("\"mistakes\":\"\""));
+    assert!(read_first_event(&watched).contains("\"mistakes\":\"\""));
 }
 
 #[cfg(unix)]
 #[test]
 fn an_open_slide_does_not_wait_for_the_whole_build() {
     let watched = Watched::start(deck(), &[]);
-    assert!(watched.page("/1.html").contains("<p>D</p>"));
+    assert!(watched.fetch_page("/1.html").contains("<p>D</p>"));
 
     // While this lock is held, no build can end.
     let dist = watched.folder.path().join("dist");
     let lock = fs::File::open(&dist).expect("it is there");
     lock.lock().expect("it is free");
-    watched.save("slides.tsv", &slides("Saved."));
-    watched.until("the slide", |it| it.page("/1.html").contains("Saved."));
-    assert!(!watched.page("/overview.html").contains("Saved."));
+    watched.save("slides.tsv", &slides_with_caption("Saved."));
+    watched.until("the slide", |it| {
+        it.fetch_page("/1.html").contains("Saved.")
+    });
+    assert!(!watched.fetch_page("/overview.html").contains("Saved."));
 
-    let early = watched.page("/1.html");
+    let early = watched.fetch_page("/1.html");
     drop(lock);
     watched.until("the rest", |it| {
-        it.page("/overview.html").contains("Saved.")
+        it.fetch_page("/overview.html").contains("Saved.")
     });
-    assert!(watched.page("/1.html") == early, "it would be loaded again");
+    assert!(
+        watched.fetch_page("/1.html") == early,
+        "it would be loaded again"
+    );
     assert!(fs::read_to_string(dist.join("1.html")).is_ok_and(|it| it.contains("Saved.")));
 }
 
 #[test]
 fn a_mistake_that_only_the_whole_build_finds_leaves_the_last_good_deck() {
     let watched = Watched::start(deck(), &[]);
-    assert!(watched.page("/1.html").contains("<p>D</p>"));
+    assert!(watched.fetch_page("/1.html").contains("<p>D</p>"));
 
     let dist = watched.folder.path().join("dist");
     fs::write(dist.join("2.html"), "Somebody else's").expect("it can be written");
-    let more = slides("Saved.") + "2\tE\tF\t1\t1\t1\t0\n";
+    let more = slides_with_caption("Saved.") + "2\tE\tF\t1\t1\t1\t0\n";
     watched.save("slides.tsv", &more);
     watched.until("a message", |it| {
-        first_event(it).contains("was not written by Synod")
+        read_first_event(it).contains("was not written by Synod")
     });
-    assert!(watched.page("/1.html").contains("<p>D</p>"));
+    assert!(watched.fetch_page("/1.html").contains("<p>D</p>"));
 }
 
 #[test]
@@ -317,7 +332,7 @@ fn a_warning_is_shown_when_it_is_new_and_not_with_every_save() {
     ]);
     for (builds, caption, on, warnings) in [(2, "Two", 0, 1), (3, "Two", 1, 1), (4, "Two", 0, 2)] {
         watched.save("slides.tsv", &table(caption, on));
-        watched.until("a build", |watched| watched.builds() == builds);
+        watched.until("a build", |watched| watched.count_builds() == builds);
         assert_eq!(
             watched.count("this slide has no button to go on"),
             warnings,
@@ -334,12 +349,12 @@ fn an_error_at_the_start_is_waited_out() {
     // Errors and the port arrive through two pipes, in any order.
     watched.until("a mistake", |watched| watched.count("mistake") > 0);
     assert!(
-        watched.page("/").contains("synod-live"),
+        watched.fetch_page("/").contains("synod-live"),
         "a page waits for the first deck"
     );
-    watched.save("slides.tsv", &slides("Now."));
+    watched.save("slides.tsv", &slides_with_caption("Now."));
     watched.until("a build", |watched| {
-        watched.page("/1.html").contains("Now.")
+        watched.fetch_page("/1.html").contains("Now.")
     });
 }
 
@@ -365,27 +380,27 @@ fn verdicts_come_after_the_pages() {
     watched.until("a verdict", |watched| watched.count("decreases") > 0);
     // The terminal shows it a moment before the pages do.
     watched.until("the verdict on pages", |watched| {
-        first_event(watched).contains("decreases")
+        read_first_event(watched).contains("decreases")
     });
     // The verdict remains until the protocol or the scenes change.
-    watched.save("slides.tsv", &slides("Other words."));
+    watched.save("slides.tsv", &slides_with_caption("Other words."));
     watched.until("the verdict again", |watched| {
         watched.count("decreases") > 1
     });
     let mended = crate::deck::paxos() + SEARCH;
     watched.save("protocols/paxos.protocol", &mended);
     watched.until("a build", |watched| {
-        watched.page("/1.html").contains("Other words.")
+        watched.fetch_page("/1.html").contains("Other words.")
     });
-    assert!(first_event(&watched).contains("\"mistakes\":\"\""));
+    assert!(read_first_event(&watched).contains("\"mistakes\":\"\""));
 }
 
 /// A search that takes a moment.
 const SEARCH: &str =
     "\nsearch every order of 2 clients, 2 proposers, 3 acceptors, 1 learner, tries 1\n";
 
-fn first_event(watched: &Watched) -> String {
-    let mut stream = events(watched);
+fn read_first_event(watched: &Watched) -> String {
+    let mut stream = open_event_stream(watched);
     stream
         .set_read_timeout(Some(PATIENCE))
         .expect("a socket has a timeout");
@@ -398,7 +413,7 @@ fn first_event(watched: &Watched) -> String {
     text
 }
 
-fn events(watched: &Watched) -> TcpStream {
+fn open_event_stream(watched: &Watched) -> TcpStream {
     let mut stream = TcpStream::connect(("127.0.0.1", watched.port)).expect("it listens");
     let request = format!(
         "GET /.live HTTP/1.1\r\nHost: localhost:{}\r\n\r\n",
@@ -421,7 +436,7 @@ fn the_server_answers_to_its_own_name_and_from_its_own_pages_only() {
         ("Host: localhost.example.org\r\n".to_string(), false),
         (String::new(), false),
     ] {
-        let answer = watched.ask("/1.html", &headers);
+        let answer = watched.send_get_request("/1.html", &headers);
         assert_eq!(
             answer.contains("data-slide=\"1\""),
             is_answered,
@@ -439,7 +454,7 @@ fn the_server_answers_to_its_own_name_and_from_its_own_pages_only() {
         "//etc/passwd",
         "/.synod",
     ] {
-        let answer = watched.page(path);
+        let answer = watched.fetch_page(path);
         assert!(answer.starts_with("HTTP/1.1 404"), "{path}: {answer}");
     }
 }
@@ -447,12 +462,12 @@ fn the_server_answers_to_its_own_name_and_from_its_own_pages_only() {
 #[test]
 fn two_hundred_open_tabs_stall_nothing() {
     let watched = Watched::start(deck(), &[]);
-    let tabs: Vec<TcpStream> = (0..200).map(|_| events(&watched)).collect();
-    watched.save("slides.tsv", &slides("For all."));
+    let tabs: Vec<TcpStream> = (0..200).map(|_| open_event_stream(&watched)).collect();
+    watched.save("slides.tsv", &slides_with_caption("For all."));
     watched.until("a build", |watched| {
-        watched.page("/1.html").contains("For all.")
+        watched.fetch_page("/1.html").contains("For all.")
     });
-    let hash = watched.page("/1.html");
+    let hash = watched.fetch_page("/1.html");
     let hash = hash
         .split("data-build=\"")
         .nth(1)
@@ -511,7 +526,11 @@ fn a_watch_says_what_a_fresh_build_says() {
     let versions: [(&str, Vec<String>); 4] = [
         (
             "slides.tsv",
-            vec![slides("One."), slides("A <b> bad one."), slides("Another.")],
+            vec![
+                slides_with_caption("One."),
+                slides_with_caption("A <b> bad one."),
+                slides_with_caption("Another."),
+            ],
         ),
         (
             "scenes.toml",
@@ -576,14 +595,20 @@ fn a_watch_says_what_a_fresh_build_says() {
             expected.reverse();
         }
         let what = format!("{name}: {expected:?}");
-        watched.until(&what, |it| shows(it, site.as_ref(), &expected));
+        watched.until(&what, |it| {
+            matches_fresh_build(it, site.as_ref(), &expected)
+        });
     }
 }
 
 /// Returns whether the output equals `site`, if there is one, and open pages show these errors and
 /// warnings.
-fn shows(watched: &Watched, site: Option<&Site>, [mistakes, warnings]: &[String; 2]) -> bool {
-    let event = first_event(watched);
+fn matches_fresh_build(
+    watched: &Watched,
+    site: Option<&Site>,
+    [mistakes, warnings]: &[String; 2],
+) -> bool {
+    let event = read_first_event(watched);
     let json = event
         .split("data: ")
         .nth(1)

@@ -29,7 +29,7 @@ struct Host {
 
 impl Host {
     fn start() -> Host {
-        Host::with(Files::new())
+        Host::start_with_files(Files::new())
     }
 
     /// The address of a file in the folder of the studio.
@@ -38,7 +38,7 @@ impl Host {
     }
 
     /// Serves other files, too, by their paths.
-    fn with(others: Files) -> Host {
+    fn start_with_files(others: Files) -> Host {
         let page = root().join("target/studio/page");
         assert!(
             page.join("synod.wasm.xz").exists(),
@@ -53,7 +53,7 @@ impl Host {
         std::thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 if is_on.load(Ordering::Relaxed) {
-                    let _ = respond(stream, &page, &others);
+                    let _ = serve_file(stream, &page, &others);
                 }
             }
         });
@@ -62,7 +62,7 @@ impl Host {
 }
 
 /// Sends a file, as any web server does.
-fn respond(mut stream: TcpStream, folder: &Path, others: &Files) -> std::io::Result<()> {
+fn serve_file(mut stream: TcpStream, folder: &Path, others: &Files) -> std::io::Result<()> {
     let mut request = Vec::new();
     let mut byte = [0];
     while !request.ends_with(b"\r\n\r\n") && stream.read(&mut byte)? > 0 {
@@ -130,7 +130,7 @@ async fn draft_headline(browser: &Browser, words: &str) {
 }
 
 /// Clicks a button, and returns the files of the archive that it downloads.
-async fn download(browser: &Browser, button: &str) -> Files {
+async fn download_archive(browser: &Browser, button: &str) -> Files {
     // A driver cannot see where a browser puts downloads.
     browser
         .ask(
@@ -149,7 +149,7 @@ async fn download(browser: &Browser, button: &str) -> Files {
 }
 
 /// Returns the files inside the only folder of an archive.
-fn inside(files: Files) -> BTreeMap<String, Vec<u8>> {
+fn strip_top_folder(files: Files) -> BTreeMap<String, Vec<u8>> {
     let files = files.into_iter();
     let files =
         files.map(|(name, bytes)| (name.split_once('/').expect("a folder").1.into(), bytes));
@@ -157,7 +157,7 @@ fn inside(files: Files) -> BTreeMap<String, Vec<u8>> {
 }
 
 /// Opens the studio, and begins a new lesson there.
-async fn begin(browser: &Browser) -> Host {
+async fn open_new_lesson(browser: &Browser) -> Host {
     let host = Host::start();
     // Lessons link to this address.
     browser.open(&host.address("index.html")).await;
@@ -174,34 +174,36 @@ async fn begin(browser: &Browser) -> Host {
 
 /// Wraps a script so that its `document` is the slide instead of the studio. Not every driver can
 /// stay in a frame that loads another page.
-fn on_slide(script: &str) -> String {
+fn in_slide_frame(script: &str) -> String {
     format!("((document) => {script})({SLIDE})")
 }
 
 /// Begins a new lesson, and goes on without a network, on the slide with a picture that plays.
-async fn begin_on_a_picture(browser: &Browser) -> Host {
-    let host = begin(browser).await;
+async fn open_playing_slide(browser: &Browser) -> Host {
+    let host = open_new_lesson(browser).await;
     host.has_network.store(false, Ordering::Relaxed);
     let go = "(document.location.assign(new URL('lock.html', document.baseURI)), true)";
-    browser.ask(&on_slide(go)).await;
+    browser.ask(&in_slide_frame(go)).await;
     let is_there = "!!document.querySelector('svg [data-actor]') && \
                     !!document.querySelector('[data-edits]')";
-    browser.wait_for(&on_slide(is_there)).await;
+    browser.wait_for(&in_slide_frame(is_there)).await;
     host
 }
 
 /// An author records a click on a client with a sentence, which becomes the slide's story.
 pub async fn records(browser: &mut Browser) {
-    let _host = begin_on_a_picture(browser).await;
-    browser.ask(&on_slide(&edit::press("Story"))).await;
+    let _host = open_playing_slide(browser).await;
+    browser.ask(&in_slide_frame(&edit::press("Story"))).await;
     let records = format!("!!{}.querySelector('.records')", edit::DESK);
-    browser.wait_for(&on_slide(&records)).await;
+    browser.wait_for(&in_slide_frame(&records)).await;
     // The slide has a story already, which the author agrees to replace.
     let agree = "(document.defaultView.confirm = () => true, true)";
-    browser.ask(&on_slide(agree)).await;
-    browser.ask(&on_slide(&edit::press("Record"))).await;
+    browser.ask(&in_slide_frame(agree)).await;
+    browser.ask(&in_slide_frame(&edit::press("Record"))).await;
     browser
-        .wait_for(&on_slide("document.body.hasAttribute('data-records')"))
+        .wait_for(&in_slide_frame(
+            "document.body.hasAttribute('data-records')",
+        ))
         .await;
 
     // A person would have clicked the slide, which then hears the keys.
@@ -210,20 +212,20 @@ pub async fn records(browser: &mut Browser) {
         "({}.{click}, document.defaultView.focus(), true)",
         player::figure("client 1")
     );
-    browser.ask(&on_slide(&click)).await;
+    browser.ask(&in_slide_frame(&click)).await;
     browser.press("The first one asks.\u{e007}").await;
     let is_written = format!("!!{}.querySelector('.records li')", edit::DESK);
-    browser.wait_for(&on_slide(&is_written)).await;
-    browser.ask(&on_slide(&edit::press("Done"))).await;
+    browser.wait_for(&in_slide_frame(&is_written)).await;
+    browser.ask(&in_slide_frame(&edit::press("Done"))).await;
 
     let is_told = "!!document.querySelector('#told')?.textContent.includes('The first one asks.')";
-    browser.wait_for(&on_slide(is_told)).await;
-    forget_the_network(browser).await;
+    browser.wait_for(&in_slide_frame(is_told)).await;
+    discard_network_errors(browser).await;
 }
 
 /// A search runs beside the page, and the page shows the run that it finds.
 pub async fn broken_claim(browser: &mut Browser) {
-    let _host = begin_on_a_picture(browser).await;
+    let _host = open_playing_slide(browser).await;
     let claim =
         "invariant kept\\n    all s in servers: s.holder = none\\n    say \"{s} lends it.\"";
     let save = format!(
@@ -236,17 +238,17 @@ pub async fn broken_claim(browser: &mut Browser) {
             return (await ask({{ do: 'save_file', file, before: code, text }})).saved;
         }})()"
     );
-    let saved = browser.ask(&on_slide(&save)).await;
+    let saved = browser.ask(&in_slide_frame(&save)).await;
     assert_eq!(saved, "protocols/lock.protocol");
 
     let run = "!!document.querySelector('#synod-mistakes')?.textContent\
                .includes('3. server 1 lends the lock to client 1.')";
-    browser.wait_for(&on_slide(run)).await;
-    forget_the_network(browser).await;
+    browser.wait_for(&in_slide_frame(run)).await;
+    discard_network_errors(browser).await;
 }
 
 /// Discards the browser's complaints about failed requests, which are expected offline.
-async fn forget_the_network(browser: &mut Browser) {
+async fn discard_network_errors(browser: &mut Browser) {
     browser.complaints().await;
 }
 
@@ -295,12 +297,12 @@ pub async fn folder(browser: &mut Browser) {
     );
     browser.wait_for(&note).await;
     wait_for_headline(browser, "Theirs").await;
-    forget_the_network(browser).await;
+    discard_network_errors(browser).await;
 }
 
 /// A new deck, a changed text, and an archive with the same slides as those of `synod zip`.
 pub async fn lesson(browser: &mut Browser) {
-    let host = begin(browser).await;
+    let host = open_new_lesson(browser).await;
     change_headline(browser, "Mine alone").await;
 
     // From now on, everything comes from the browser.
@@ -313,8 +315,8 @@ pub async fn lesson(browser: &mut Browser) {
     wait_for_headline(browser, "Mine alone").await;
     change_headline(browser, "Mine, offline").await;
 
-    let sources = inside(download(browser, "#save").await);
-    let slides = inside(download(browser, "#zip").await);
+    let sources = strip_top_folder(download_archive(browser, "#save").await);
+    let slides = strip_top_folder(download_archive(browser, "#zip").await);
     let content = sources.into_iter();
     let content = content
         .filter_map(|(name, bytes)| Some((name.strip_prefix("content/")?.to_string(), bytes)));
@@ -336,7 +338,7 @@ pub async fn lesson(browser: &mut Browser) {
     }
     assert!(String::from_utf8_lossy(&slides["index.html"]).contains("Mine, offline"));
 
-    forget_the_network(browser).await;
+    discard_network_errors(browser).await;
 }
 
 /// A link opens a lesson with scripts of its own. They run neither at once nor when the stored
@@ -351,7 +353,7 @@ pub async fn foreign_scripts(browser: &mut Browser) {
     files.insert("templates/bundles/first.js".into(), script.into());
     files.insert("templates/partials/head.html".into(), head.into());
     let packed = archive::pack("theirs", &files).expect("it is small");
-    let host = Host::with([("/theirs/lesson.zip".to_string(), packed)].into());
+    let host = Host::start_with_files([("/theirs/lesson.zip".to_string(), packed)].into());
 
     let mut address = host.address("index.html#copy=/theirs/index.html");
     for _ in 0..2 {
@@ -367,7 +369,7 @@ pub async fn foreign_scripts(browser: &mut Browser) {
         address = stored.expect("a page is open").to_string();
     }
 
-    let saved = inside(download(browser, "#save").await);
+    let saved = strip_top_folder(download_archive(browser, "#save").await);
     assert!(files.iter().all(|(name, bytes)| saved[name] == *bytes));
     browser.click("#back").await;
     let is_hidden = "document.querySelector('#withheld').hidden";
@@ -376,7 +378,7 @@ pub async fn foreign_scripts(browser: &mut Browser) {
 
 /// After one visit, both addresses of the studio open without a network.
 pub async fn offline_addresses(browser: &mut Browser) {
-    let host = begin(browser).await;
+    let host = open_new_lesson(browser).await;
     host.has_network.store(false, Ordering::Relaxed);
     for name in ["index.html", "", "index.html?from=mail"] {
         browser.open("about:blank").await;
@@ -384,14 +386,14 @@ pub async fn offline_addresses(browser: &mut Browser) {
         browser.click("#lessons button").await;
         wait_for_headline(browser, "").await;
     }
-    forget_the_network(browser).await;
+    discard_network_errors(browser).await;
 }
 
 /// The address of a closed lesson leads back to it, also while a page of the website is open that
 /// is not the studio.
 pub async fn closed_lesson(browser: &mut Browser) {
     let page = "<!doctype html><link rel=icon href=data:,><iframe></iframe>";
-    let host = Host::with([("/other.html".to_string(), page.into())].into());
+    let host = Host::start_with_files([("/other.html".to_string(), page.into())].into());
     browser.open(&host.address("")).await;
     browser.click("#new").await;
     wait_for_headline(browser, "").await;
@@ -405,12 +407,12 @@ pub async fn closed_lesson(browser: &mut Browser) {
     let again = browser.ask(&format!("{link}.href")).await;
     browser.open(again.as_str().expect("it is a link")).await;
     wait_for_headline(browser, "").await;
-    forget_the_network(browser).await;
+    discard_network_errors(browser).await;
 }
 
 /// Ctrl+Shift+R loads the page without its service worker.
 pub async fn forced_reload(browser: &mut Browser) {
-    let _host = begin(browser).await;
+    let _host = open_new_lesson(browser).await;
     change_headline(browser, "Mine alone").await;
     browser.ask("window.isOld = true").await;
     let reload = json!({ "ignoreCache": true });
@@ -423,7 +425,7 @@ pub async fn forced_reload(browser: &mut Browser) {
 /// When the browser has no room left, the lesson still opens, can be saved as a copy, and can be
 /// removed.
 pub async fn full_storage(browser: &mut Browser) {
-    let host = begin(browser).await;
+    let host = open_new_lesson(browser).await;
     change_headline(browser, "Mine alone").await;
     // The files of the studio have to come from the network, and cannot be cached again.
     browser.ask("caches.delete('synod-studio')").await;
@@ -433,18 +435,21 @@ pub async fn full_storage(browser: &mut Browser) {
         .tell_page("Storage.overrideQuotaForOrigin", quota)
         .await;
     let is_whole = |files: Files| {
-        String::from_utf8_lossy(&inside(files)["content/deck.toml"]).contains("Mine alone")
+        String::from_utf8_lossy(&strip_top_folder(files)["content/deck.toml"])
+            .contains("Mine alone")
     };
 
     browser.open("about:blank").await;
     browser.open(&host.address("")).await;
     browser.click("#lessons button").await;
     wait_for_headline(browser, "Mine alone").await;
-    assert!(is_whole(download(browser, "#save").await));
+    assert!(is_whole(download_archive(browser, "#save").await));
 
     browser.click("#back").await;
     browser.wait_for("document.body.ariaBusy === 'false'").await;
-    assert!(is_whole(download(browser, "[aria-label^=Save]").await));
+    assert!(is_whole(
+        download_archive(browser, "[aria-label^=Save]").await
+    ));
     browser.ask("(window.confirm = () => true, true)").await;
     browser.click("[aria-label^=Remove]").await;
     browser
@@ -459,7 +464,7 @@ pub async fn full_storage(browser: &mut Browser) {
 
 /// A presenter window that stays open does not count as another tab with the lesson.
 pub async fn forgotten_window(browser: &mut Browser) {
-    let _host = begin(browser).await;
+    let _host = open_new_lesson(browser).await;
     let add = format!(
         "(window.other = document.createElement('iframe'), \
          other.src = new URL('present.html', {SLIDE}.URL), document.body.append(other), true)"
@@ -474,22 +479,22 @@ pub async fn forgotten_window(browser: &mut Browser) {
     browser.wait_for(is_taken_over).await;
     browser.click("#lessons button").await;
     wait_for_headline(browser, "").await;
-    forget_the_network(browser).await;
+    discard_network_errors(browser).await;
 }
 
 /// Whether the slide makes the browser ask before it goes away. Drivers answer the dialog itself.
 async fn asks_before_leaving(browser: &Browser) -> bool {
     let leave = "document.defaultView.dispatchEvent(new Event('beforeunload', {cancelable: true}))";
-    browser.ask(&on_slide(leave)).await == false
+    browser.ask(&in_slide_frame(leave)).await == false
 }
 
 /// The buttons of the top bar wait for a text that is being typed, and other ways out ask.
 pub async fn typed_text(browser: &mut Browser) {
-    let _host = begin(browser).await;
+    let _host = open_new_lesson(browser).await;
     assert!(!asks_before_leaving(browser).await);
     draft_headline(browser, "First draft").await;
     assert!(asks_before_leaving(browser).await);
-    let saved = inside(download(browser, "#save").await);
+    let saved = strip_top_folder(download_archive(browser, "#save").await);
     assert!(String::from_utf8_lossy(&saved["content/deck.toml"]).contains("First draft"));
 
     browser.click("#back").await;
@@ -507,20 +512,20 @@ pub async fn typed_text(browser: &mut Browser) {
 
 /// While a text cannot be stored, nothing claims that it is, and leaving the lesson asks.
 pub async fn refused_text(browser: &mut Browser) {
-    let _host = begin(browser).await;
+    let _host = open_new_lesson(browser).await;
     let fill = "(window.put = IDBObjectStore.prototype.put, IDBObjectStore.prototype.put = () => {
         throw new DOMException('', 'QuotaExceededError');
     }, window.confirm = () => !(window.hasAsked = true), true)";
     browser.ask(fill).await;
     type_headline(browser, "Too much").await;
-    let bar = on_slide(&format!("{}.querySelector('.bar p')", edit::DESK));
+    let bar = in_slide_frame(&format!("{}.querySelector('.bar p')", edit::DESK));
     let is_refused = format!("{bar}.textContent.includes('no room left')");
     browser.wait_for(&is_refused).await;
     let status = browser.text("#saved").await;
     assert_eq!(status, "The last change could not be stored");
     assert!(asks_before_leaving(browser).await);
 
-    download(browser, "#save").await;
+    download_archive(browser, "#save").await;
     assert!(browser.text("#said").await.contains("lacks the text"));
     browser.click("#back").await;
     browser.wait_for("!!window.hasAsked").await;
@@ -533,10 +538,10 @@ pub async fn refused_text(browser: &mut Browser) {
 
 /// The arrow keys turn the slides after opening a lesson, and after a click in the top bar.
 pub async fn keyboard_focus(browser: &mut Browser) {
-    let _host = begin(browser).await;
+    let _host = open_new_lesson(browser).await;
     let has_focus = format!("{SLIDE}.hasFocus()");
     browser.wait_for(&has_focus).await;
-    download(browser, "#save").await;
+    download_archive(browser, "#save").await;
     assert_eq!(browser.ask(&has_focus).await, true);
 
     browser.click("#back").await;
@@ -554,7 +559,7 @@ pub async fn copied_lesson(browser: &mut Browser) {
     let mut files: Files = files.collect();
     files.insert("README.md".into(), "Read me".into());
     let packed = archive::pack("theirs", &files).expect("it is small");
-    let host = Host::with([("/theirs/lesson.zip".to_string(), packed)].into());
+    let host = Host::start_with_files([("/theirs/lesson.zip".to_string(), packed)].into());
     let address = host.address("index.html#copy=/theirs/index.html");
     let says = |words| format!("document.querySelector('#said').textContent.includes('{words}')");
 
@@ -568,5 +573,5 @@ pub async fn copied_lesson(browser: &mut Browser) {
     browser.open("about:blank").await;
     browser.open(&address).await;
     browser.wait_for(&says("Check your network")).await;
-    forget_the_network(browser).await;
+    discard_network_errors(browser).await;
 }

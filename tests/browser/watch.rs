@@ -9,7 +9,7 @@ use serde_json::json;
 const SCENES: &str = "[scene.one]\nslides = [1]\nprotocol = \"single\"\n\
     cast = { client = 1, server = 1 }\n";
 
-fn slides(title: &str, caption: &str, other: &str) -> String {
+fn slides_table(title: &str, caption: &str, other: &str) -> String {
     format!("{HEADER}0\tA\t{other}\t1\t0\t1\t0\n1\t{title}\t{caption}\t1\t1\t1\t1\n")
 }
 
@@ -19,7 +19,7 @@ pub async fn follows(browser: &mut Browser) {
     let protocol = include_str!("../../content/protocols/single.protocol");
     let watched = Watched::of(&[
         ("deck.toml", "title = \"A deck\"\n"),
-        ("slides.tsv", &slides("Before", "C", "B")),
+        ("slides.tsv", &slides_table("Before", "C", "B")),
         ("scenes.toml", SCENES),
         ("protocols/single.protocol", protocol),
     ]);
@@ -40,7 +40,7 @@ pub async fn follows(browser: &mut Browser) {
     browser
         .ask("(document.querySelector('[data-do=explore]').focus(), true)")
         .await;
-    watched.save("slides.tsv", &slides("After", "C", "B"));
+    watched.save("slides.tsv", &slides_table("After", "C", "B"));
     let has = |text: &str| {
         format!("(document.querySelector('h1')?.textContent || '').includes('{text}')")
     };
@@ -71,7 +71,7 @@ pub async fn follows(browser: &mut Browser) {
     );
 
     browser.ask("(window.stays = true)").await;
-    watched.save("slides.tsv", &slides("After", "A <b> bad one.", "B"));
+    watched.save("slides.tsv", &slides_table("After", "A <b> bad one.", "B"));
     browser
         .wait_for("!!document.querySelector('#synod-mistakes')")
         .await;
@@ -80,7 +80,7 @@ pub async fn follows(browser: &mut Browser) {
         overlay.contains("slides.tsv:3:11") && overlay.contains("^^^"),
         "{overlay}"
     );
-    watched.save("slides.tsv", &slides("After", "C", "Elsewhere."));
+    watched.save("slides.tsv", &slides_table("After", "C", "Elsewhere."));
     browser
         .wait_for("!document.querySelector('#synod-mistakes')")
         .await;
