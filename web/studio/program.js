@@ -34,7 +34,7 @@ export const loadLessons = () => get("lessons.tar.xz");
 
 export class Program {
   /** Those who wait for an answer, in the order of their questions. */
-  waiting = /** @type {{ resolve: (response: any) => void, reject: (why: Error) => void }[]} */ ([]);
+  waiting = /** @type {{ resolve: (data: any) => void, reject: (why: Error) => void }[]} */ ([]);
   /** Why it has stopped. */
   failed = "";
   /** @type {Worker | undefined} */
