@@ -530,8 +530,8 @@ fn a_request_that_makes_no_sense_gets_an_error() {
 fn ask_from_page(text: &str, query: &Value) -> Value {
     let request = json!({ "file": "protocols/p.protocol", "text": text, "query": query });
     let request: CodeRequest = serde_json::from_value(request).expect("it is a request");
-    let deck = crate::deck::inputs(b"title\tsubtitle\nA\tB\n", "");
-    json!(respond(&deck, &request))
+    let mut deck = crate::deck::inputs(b"title\tsubtitle\nA\tB\n", "");
+    json!(respond(&mut deck, &request))
 }
 
 #[test]

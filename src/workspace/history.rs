@@ -106,7 +106,7 @@ fn revert_entry(
                 ))
             })?)
         };
-        transaction.restore_file(name, reverted);
+        transaction.overwrite_file(name, reverted);
     }
     Ok(Entry {
         label: entry.label.clone(),

@@ -43,7 +43,7 @@ impl Workspace {
                 draft: self.drafts.find_for_file(&file).cloned(),
             },
             Request::Code(request) => Response::Code {
-                result: code::respond(&self.inputs, &request),
+                result: code::respond(&mut self.inputs, &request),
             },
             Request::Conditions(request) => Response::Conditions {
                 conditions: claims::suggest_conditions(self.parsed_deck(), &request),
@@ -120,8 +120,9 @@ impl Workspace {
         // Either the save or a new draft replaces them.
         (self.drafts).discard_superseded(&target, &request.before, &self.inputs, deck);
 
-        self.run_edit(&request, write)
-            .unwrap_or_else(|error| self.keep_draft(target, request.before, request.text, error))
+        self.run_edit(&request, write).unwrap_or_else(|error| {
+            self.reject_with_draft(target, request.before, request.text, error)
+        })
     }
 
     fn save_file_or_draft(&mut self, request: SaveFileRequest, write: &mut Write<'_>) -> Response {
@@ -130,11 +131,11 @@ impl Workspace {
         }
         self.run_edit(&request, write).unwrap_or_else(|error| {
             let target = DraftTarget::File { file: request.file };
-            self.keep_draft(target, request.before, request.text, error)
+            self.reject_with_draft(target, request.before, request.text, error)
         })
     }
 
-    fn keep_draft(
+    fn reject_with_draft(
         &mut self,
         target: DraftTarget,
         before: String,

@@ -1,6 +1,6 @@
 //! Patches the files of a deck in memory, and then commits all patches or rolls them back.
 //!
-//! Edits cannot replace the bytes of a file. They describe a change to its text, a key or a row,
+//! Edits do not replace the bytes of a file. They describe a change to its text, a key or a row,
 //! and the writers keep every other byte: encoding, line endings, comments and quoting.
 //!
 //! Files are patched in place, and only the replaced versions are set aside. So the cost of a
@@ -74,7 +74,7 @@ impl<'w> Transaction<'w> {
         let edited = edited.ok_or_else(|| {
             EditError::from_message(format!("`{file}` is not UTF-8 text; save it as UTF-8"))
         })?;
-        self.replace_file(file, Some(edited));
+        self.overwrite_file(file, Some(edited));
         Ok(())
     }
 
@@ -144,14 +144,14 @@ impl<'w> Transaction<'w> {
         change: &Change,
     ) -> Result<(), EditError> {
         let table = changed(file, self.read_bytes(file)?, columns, change);
-        self.replace_file(file, Some(table.map_err(EditError::from_message)?));
+        self.overwrite_file(file, Some(table.map_err(EditError::from_message)?));
         Ok(())
     }
 
     /// Adds a file, unless the deck already has one of this name.
     pub fn add_file_if_missing(&mut self, file: &str, bytes: Vec<u8>) {
         if !self.inputs.content.files.contains_key(file) {
-            self.replace_file(file, Some(bytes));
+            self.overwrite_file(file, Some(bytes));
         }
     }
 
@@ -179,9 +179,11 @@ impl<'w> Transaction<'w> {
         Ok(changes)
     }
 
-    /// Replaces or removes a whole file. Only undo and redo may do that: they restore bytes.
-    pub(super) fn restore_file(&mut self, file: &str, bytes: Option<Vec<u8>>) {
-        self.replace_file(file, bytes);
+    /// Replaces or removes a whole file. Edits must not use this, because it preserves nothing: it
+    /// is for undo and redo, and for transactions that are never committed.
+    pub(super) fn overwrite_file(&mut self, file: &str, bytes: Option<Vec<u8>>) {
+        let previous = swap_file(self.inputs, file, bytes);
+        self.originals.entry(file.to_string()).or_insert(previous);
     }
 
     /// Calls `read` with the patched deck, which it has to leave as it is.
@@ -207,11 +209,6 @@ impl<'w> Transaction<'w> {
         originals
             .filter(|(name, original)| original.as_ref() != self.inputs.content.files.get(*name))
             .map(|(name, _)| name)
-    }
-
-    fn replace_file(&mut self, file: &str, bytes: Option<Vec<u8>>) {
-        let previous = swap_file(self.inputs, file, bytes);
-        self.originals.entry(file.to_string()).or_insert(previous);
     }
 
     /// Exchanges each patched file with the version that is set aside.

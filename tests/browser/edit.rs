@@ -339,3 +339,43 @@ pub async fn photos(browser: &mut Browser) {
     assert!(photo.len() > 3 << 20);
     leave(browser).await;
 }
+
+/// A protocol with an error stays a draft through a reload, until it is discarded.
+pub async fn protocol_draft(browser: &mut Browser) {
+    let watched = deck();
+    let path = watched.path("protocols/single.protocol");
+    let saved = fs::read(&path).expect("it is there");
+    let editor = "document.querySelector('#code .listing + div')?.shadowRoot";
+    let first_line = format!("{editor}?.querySelector('.cm-line')?.textContent");
+    let click_button = |index: usize| {
+        let button = format!("{editor}?.querySelectorAll('button:not([hidden])')[{index}]");
+        format!("(!!{button} && ({button}.click(), true))")
+    };
+
+    browser.open(&watched.address("index.html")).await;
+    begin(browser).await;
+    let request = json!({
+        "do": "save_file", "file": "protocols/single.protocol",
+        "before": String::from_utf8_lossy(&saved), "text": "nonsense",
+    });
+    let save = format!(
+        "fetch('.edit', {{ method: 'POST', body: JSON.stringify({request}), headers: {{ \
+         'X-Synod-Token': document.querySelector('[data-token]').dataset.token }} }})\
+         .then((response) => response.json()).then(({{ type }}) => type)"
+    );
+    assert_eq!(browser.ask(&save).await, "error");
+
+    browser.open(&watched.address("one.html")).await;
+    browser.wait_for(&click_button(0)).await;
+    browser.wait_for(&format!("!!{first_line}")).await;
+    assert_eq!(browser.ask(&first_line).await, "nonsense");
+    browser.ask("(window.isOld = true)").await;
+    browser.wait_for(&click_button(1)).await;
+    browser.wait_for("!window.isOld").await;
+
+    browser.wait_for(&click_button(0)).await;
+    browser.wait_for(&format!("!!{first_line}")).await;
+    assert_ne!(browser.ask(&first_line).await, "nonsense");
+    assert_eq!(fs::read(&path).ok(), Some(saved));
+    leave(browser).await;
+}

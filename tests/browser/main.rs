@@ -132,6 +132,7 @@ in_every_engine! {
     crate::edit::blocks => a_text_of_several_blocks_opens_with_a_click,
     crate::edit::photos => a_large_image_is_added,
     crate::edit::mistakes => a_mistake_appears_at_its_field,
+    crate::edit::protocol_draft => the_draft_of_a_protocol_is_shown_and_discarded,
     crate::edit::records => a_story_is_recorded,
     crate::edit::moments => a_moment_is_said_to_matter,
     crate::edit::twice => one_of_two_equal_sentences_is_corrected,

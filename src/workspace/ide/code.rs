@@ -13,7 +13,9 @@ use crate::workspace::ide::complete::{Completion, completions_at};
 use crate::workspace::ide::diagnostics::{EditorDiagnostic, group_by_file};
 use crate::workspace::ide::highlight::highlight;
 use crate::workspace::slice::text;
+use crate::workspace::transaction::Transaction;
 use serde::{Deserialize, Serialize};
+use std::mem;
 use std::ops::{ControlFlow, Range};
 use std::sync::Arc;
 
@@ -118,19 +120,23 @@ pub struct CodeChange {
     pub insert: String,
 }
 
-/// Answers a request as if the deck had the text from the editor.
-pub fn respond(deck: &Inputs, request: &CodeRequest) -> CodeResponse {
-    let CodeRequest { file, query, .. } = request;
-    let mut deck = Inputs {
-        searches: Searches::Later,
-        ..deck.clone()
-    };
-    let bytes = request.text.clone().into_bytes();
-    deck.content.files.insert(file.clone(), bytes);
-    let source = text(&deck, file).expect("the file has just been inserted");
+/// Answers a request as if the deck had the text from the editor. `deck` is unchanged afterwards:
+/// these requests come with every keystroke, so the text is swapped in rather than the deck copied.
+pub fn respond(deck: &mut Inputs, request: &CodeRequest) -> CodeResponse {
+    let searches = mem::replace(&mut deck.searches, Searches::Later);
+    let mut transaction = Transaction::new(deck);
+    transaction.overwrite_file(&request.file, Some(request.text.clone().into_bytes()));
+    let response = answer_query(transaction.inputs(), &request.file, request.query);
+    drop(transaction);
+    deck.searches = searches;
+    response
+}
+
+fn answer_query(deck: &Inputs, file: &str, query: CodeQuery) -> CodeResponse {
+    let source = text(deck, file).expect("the file has just been inserted");
     let offsets = Utf16Offsets::new(&source.text);
 
-    match *query {
+    match query {
         CodeQuery::Highlights => CodeResponse::Highlights(code_highlights(&source, &offsets)),
         CodeQuery::Completions(offset) => {
             let completions = completions_at(&deck, file, offsets.to_bytes(offset)).into_iter();
@@ -139,7 +145,7 @@ pub fn respond(deck: &Inputs, request: &CodeRequest) -> CodeResponse {
         }
         CodeQuery::Diagnostics => {
             let mut diagnostics = Diagnostics::new();
-            site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
+            site::read_content(deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
             diagnostics.retain(|diagnostic| diagnostic.place.source.path == source.path);
 
             let mut files = group_by_file(&diagnostics, |found| code_diagnostic(found, &offsets));
