@@ -1,4 +1,4 @@
-//! Changes decks like an author does on the pages that `synod watch` serves.
+//! Edits decks through the requests of the editor, in `synod watch` and in memory.
 
 use crate::command::deck;
 use crate::deck::inputs;
@@ -30,63 +30,65 @@ pub fn first_problem(response: &Value) -> &str {
 }
 
 impl Watched {
-    /// The response to a request with these headers and this body.
-    fn send(&self, line: &str, headers: &str, body: &str) -> String {
+    /// Sends an HTTP request, and returns the whole response.
+    fn send_http(&self, line: &str, headers: &str, body: &str) -> String {
         let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("it listens");
         let length = body.len();
         let request = format!(
             "{line} HTTP/1.1\r\nConnection: close\r\nContent-Length: {length}\r\n{headers}\r\n{body}"
         );
         stream.write_all(request.as_bytes()).expect("it reads");
-        let mut answer = Vec::new();
-        stream.read_to_end(&mut answer).expect("it answers");
-        String::from_utf8_lossy(&answer).into_owned()
+        let mut response = Vec::new();
+        stream.read_to_end(&mut response).expect("it answers");
+        String::from_utf8_lossy(&response).into_owned()
     }
 
-    /// The token of a page, if it has one.
-    fn token(&self, page: &str, headers: &str) -> Option<String> {
-        let page = self.send(&format!("GET /{page}"), headers, "");
+    /// Loads a page, and returns its token if it can be edited.
+    fn fetch_token(&self, page: &str, headers: &str) -> Option<String> {
+        let page = self.send_http(&format!("GET /{page}"), headers, "");
         let rest = page.split("data-token=\"").nth(1)?;
         Some(rest.split('"').next()?.to_string())
     }
 
-    /// What the server answers to the question of a page.
-    fn answer(&self, question: &Value) -> Value {
+    /// Sends a request as the editor does, and returns the response.
+    fn send_request(&self, request: &Value) -> Value {
         let host = format!("Host: 127.0.0.1:{}\r\n", self.port);
-        let token = self.token("index.html", &host).expect("it can be edited");
+        let token = self
+            .fetch_token("index.html", &host)
+            .expect("it can be edited");
         let headers = format!("{host}X-Synod-Token: {token}\r\n");
-        let answer = self.send("POST /.edit", &headers, &question.to_string());
-        let body = answer.split("\r\n\r\n").nth(1).expect("it has a body");
-        serde_json::from_str(body).unwrap_or_else(|_| panic!("{answer}"))
+        let response = self.send_http("POST /.edit", &headers, &request.to_string());
+        let body = response.split("\r\n\r\n").nth(1).expect("it has a body");
+        serde_json::from_str(body).unwrap_or_else(|_| panic!("{response}"))
     }
 
-    fn texts(&self, page: &str) -> Vec<Value> {
-        let answer = self.answer(&json!({ "do": "texts", "page": page }));
-        let texts = answer["texts"].as_array();
-        texts.unwrap_or_else(|| panic!("{answer}")).clone()
+    fn list_fields(&self, page: &str) -> Vec<Value> {
+        let response = self.send_request(&json!({ "do": "texts", "page": page }));
+        let texts = response["texts"].as_array();
+        texts.unwrap_or_else(|| panic!("{response}")).clone()
     }
 
-    /// Changes the text that is called like this.
-    fn write(&self, page: &str, called: &str, text: &str) -> Value {
-        let texts = self.texts(page);
+    /// Changes the first field whose label starts with `label`.
+    fn set_text_by_label(&self, page: &str, label: &str, text: &str) -> Value {
+        let texts = self.list_fields(page);
         let is_it = |it: &&Value| {
             it["called"]
                 .as_str()
-                .is_some_and(|it| it.starts_with(called))
+                .is_some_and(|it| it.starts_with(label))
         };
         let it = texts.iter().find(is_it);
-        let it = it.unwrap_or_else(|| panic!("{page} has no {called}: {texts:#?}"));
-        self.change(page, it, text)
+        let it = it.unwrap_or_else(|| panic!("{page} has no {label}: {texts:#?}"));
+        self.set_text(page, it, text)
     }
 
-    fn change(&self, page: &str, it: &Value, text: &str) -> Value {
-        self.answer(&json!({
+    fn set_text(&self, page: &str, it: &Value, text: &str) -> Value {
+        self.send_request(&json!({
             "do": "set_text", "page": page, "spot": it["spot"], "before": it["written"], "text": text,
         }))
     }
 
-    /// The files of the deck, without the results of searches.
-    fn files(&self) -> BTreeMap<String, Vec<u8>> {
+    /// Reads all files of the deck, except the search cache.
+    fn read_files(&self) -> BTreeMap<String, Vec<u8>> {
         let mut files = BTreeMap::new();
         let mut folders = vec![self.path("")];
         while let Some(folder) = folders.pop() {
@@ -106,7 +108,7 @@ impl Watched {
 }
 
 /// A deck with every kind of text, in files as people save them.
-fn files() -> Vec<(&'static str, &'static str)> {
+fn sample_files() -> Vec<(&'static str, &'static str)> {
     vec![
         (
             "deck.toml",
@@ -137,8 +139,8 @@ fn files() -> Vec<(&'static str, &'static str)> {
 
 #[test]
 fn a_text_is_changed_where_it_is_written_and_nothing_else() {
-    let watched = Watched::of(&files());
-    for (page, called, text, file, old, new) in [
+    let watched = Watched::of(&sample_files());
+    for (page, label, text, file, old, new) in [
         (
             "index.html",
             "title",
@@ -220,27 +222,27 @@ fn a_text_is_changed_where_it_is_written_and_nothing_else() {
             "name = \"buyer\"\r\nnames = [\"buyer 1\", \"Eve\"]\r\n",
         ),
     ] {
-        let mut expected = watched.files();
+        let mut expected = watched.read_files();
         let before = String::from_utf8(expected[file].clone()).expect("it is text");
         let after = before.replacen(old, new, 1);
         assert_ne!(before, after, "{file} has no {old}");
         expected.insert(file.to_string(), after.into_bytes());
 
-        let answer = watched.write(page, called, text);
-        assert!(answer["saved"].is_string(), "{called}: {answer}");
-        let now = watched.files();
+        let response = watched.set_text_by_label(page, label, text);
+        assert!(response["saved"].is_string(), "{label}: {response}");
+        let now = watched.read_files();
         assert_eq!(
             String::from_utf8_lossy(&now[file]),
             String::from_utf8_lossy(&expected[file]),
-            "{called}"
+            "{label}"
         );
-        assert!(now == expected, "{called}: other files have changed");
+        assert!(now == expected, "{label}: other files have changed");
     }
 }
 
 #[test]
-fn random_changes_can_be_taken_back_one_after_the_other() {
-    let watched = Watched::of(&files());
+fn random_texts_on_disk_are_undone_one_at_a_time() {
+    let watched = Watched::of(&sample_files());
     let mut chance = Stream::new([1; 4]);
     let mut pick = |n: usize| chance.below(n as u32) as usize;
     let words = [
@@ -248,24 +250,30 @@ fn random_changes_can_be_taken_back_one_after_the_other() {
     ];
     let pages = ["index.html", "one.html", "de/one.html", "de/index.html"];
 
-    let mut versions = vec![watched.files()];
+    let mut versions = vec![watched.read_files()];
     for _ in 0..sized(25, 400) {
         let page = pages[pick(pages.len())];
-        let texts = watched.texts(page);
+        let texts = watched.list_fields(page);
         let text: String = (0..1 + pick(5)).map(|_| words[pick(words.len())]).collect();
-        let answer = watched.change(page, &texts[pick(texts.len())], &text);
-        if answer["saved"].is_string() && watched.files() != versions[versions.len() - 1] {
-            versions.push(watched.files());
+        let response = watched.set_text(page, &texts[pick(texts.len())], &text);
+        if response["saved"].is_string() && watched.read_files() != versions[versions.len() - 1] {
+            versions.push(watched.read_files());
         }
-        assert!(watched.files() == versions[versions.len() - 1], "{answer}");
+        assert!(
+            watched.read_files() == versions[versions.len() - 1],
+            "{response}"
+        );
     }
     assert!(versions.len() > 5, "nearly nothing could be changed");
 
     while versions.len() > 1 {
         versions.pop();
-        let answer = watched.answer(&json!({ "do": "undo" }));
-        assert!(answer["undone"].is_string(), "{answer}");
-        assert!(watched.files() == versions[versions.len() - 1], "{answer}");
+        let response = watched.send_request(&json!({ "do": "undo" }));
+        assert!(response["undone"].is_string(), "{response}");
+        assert!(
+            watched.read_files() == versions[versions.len() - 1],
+            "{response}"
+        );
     }
 }
 
@@ -273,8 +281,10 @@ fn random_changes_can_be_taken_back_one_after_the_other() {
 fn nobody_else_can_change_a_deck() {
     let watched = Watched::start(deck(), &[]);
     let host = format!("Host: localhost:{}\r\n", watched.port);
-    let token = watched.token("1.html", &host).expect("it can be edited");
-    let before = watched.files();
+    let token = watched
+        .fetch_token("1.html", &host)
+        .expect("it can be edited");
+    let before = watched.read_files();
 
     let undo =
         json!({ "do": "change_slide", "row": 0, "name": "A", "action": "remove" }).to_string();
@@ -288,25 +298,28 @@ fn nobody_else_can_change_a_deck() {
         ),
         (right.replace("localhost", "example.org"), "421"),
     ] {
-        let answer = watched.send("POST /.edit", &headers, &undo);
+        let response = watched.send_http("POST /.edit", &headers, &undo);
         assert!(
-            answer.starts_with(&format!("HTTP/1.1 {status}")),
-            "{answer}"
+            response.starts_with(&format!("HTTP/1.1 {status}")),
+            "{response}"
         );
     }
     // Another website cannot send the header, because the server does not allow it.
-    let asked = watched.send(
+    let request = watched.send_http(
         "OPTIONS /.edit",
         &format!("{host}Origin: http://example.org\r\n"),
         "",
     );
-    assert!(!asked.to_lowercase().contains("access-control"), "{asked}");
-    assert!(watched.files() == before);
+    assert!(
+        !request.to_lowercase().contains("access-control"),
+        "{request}"
+    );
+    assert!(watched.read_files() == before);
 
     // Pages in frames and those for an audience cannot be edited, and the written ones neither.
     let frame = format!("{host}Sec-Fetch-Dest: iframe\r\n");
-    assert_eq!(watched.token("1.html", &frame), None);
-    assert_eq!(watched.token("present.html", &host), None);
+    assert_eq!(watched.fetch_token("1.html", &frame), None);
+    assert_eq!(watched.fetch_token("present.html", &host), None);
     let written = fs::read_to_string(watched.folder.path().join("dist/1.html"));
     let written = written.expect("it is written");
     assert!(!written.contains("synod-edit") && !written.contains(".edit"));
@@ -314,8 +327,8 @@ fn nobody_else_can_change_a_deck() {
 
 #[test]
 fn no_text_gets_lost() {
-    let watched = Watched::of(&files());
-    let texts = watched.texts("one.html");
+    let watched = Watched::of(&sample_files());
+    let texts = watched.list_fields("one.html");
     let caption = texts
         .iter()
         .find(|it| it["called"] == "text")
@@ -324,32 +337,32 @@ fn no_text_gets_lost() {
     // Somebody else has changed the same text.
     let table = fs::read_to_string(watched.path("slides.csv")).expect("it is there");
     watched.save("slides.csv", &table.replace("A caption", "Theirs"));
-    let answer = watched.change("one.html", caption, "Mine");
+    let response = watched.set_text("one.html", caption, "Mine");
     assert_eq!(
-        answer["error"],
+        response["error"],
         json!({ "kind": "conflict", "current": "Theirs" })
     );
 
     // Another row above it makes no difference.
     let longer = table.replacen("A scene", "New;;;\r\nA scene", 1);
     watched.save("slides.csv", &longer);
-    let answer = watched.change("one.html", caption, "Mine");
-    assert!(answer["saved"].is_string(), "{answer}");
+    let response = watched.set_text("one.html", caption, "Mine");
+    assert!(response["saved"].is_string(), "{response}");
     let now = fs::read_to_string(watched.path("slides.csv")).expect("it is there");
     assert_eq!(now, longer.replace("A caption", "Mine"));
 
-    // A mistake is not written.
-    let answer = watched.write("one.html", "text", "A [link](nowhere.html)");
+    // A text with an error is not written.
+    let response = watched.set_text_by_label("one.html", "text", "A [link](nowhere.html)");
     assert!(
-        answer["error"]["problems"][0]["file"].is_string(),
-        "{answer}"
+        response["error"]["problems"][0]["file"].is_string(),
+        "{response}"
     );
 
     // A spreadsheet program has the table open.
     watched.save(".~lock.slides.csv#", "");
-    let answer = watched.write("one.html", "text", "Again");
-    let why = first_problem(&answer);
-    assert!(why.contains("LibreOffice"), "{answer}");
+    let response = watched.set_text_by_label("one.html", "text", "Again");
+    let why = first_problem(&response);
+    assert!(why.contains("LibreOffice"), "{response}");
     fs::remove_file(watched.path(".~lock.slides.csv#")).expect("it is there");
     assert_eq!(
         fs::read_to_string(watched.path("slides.csv")).ok(),
@@ -361,7 +374,7 @@ fn no_text_gets_lost() {
 #[test]
 fn nothing_is_written_through_a_link_that_leads_elsewhere() {
     use std::os::unix::fs::symlink;
-    let watched = Watched::of(&files());
+    let watched = Watched::of(&sample_files());
     let (own, shared) = (
         watched.path("slides.csv"),
         watched.folder.path().join("shared.csv"),
@@ -370,19 +383,22 @@ fn nothing_is_written_through_a_link_that_leads_elsewhere() {
     symlink(&shared, &own).expect("it can be linked");
     let before = fs::read(&shared).expect("it is there");
 
-    let answer = watched.write("one.html", "text", "Elsewhere");
-    let why = first_problem(&answer);
-    assert!(why.contains("outside of this deck"), "{answer}");
+    let response = watched.set_text_by_label("one.html", "text", "Elsewhere");
+    let why = first_problem(&response);
+    assert!(why.contains("outside of this deck"), "{response}");
     assert_eq!(fs::read(&shared).ok(), Some(before));
     assert!(Path::new(&own).is_symlink());
 }
 
 #[test]
 fn slides_are_moved_copied_hidden_removed_and_added() {
-    let watched = Watched::of(&files());
+    let watched = Watched::of(&sample_files());
     let names = || {
-        let answer = watched.answer(&json!({ "do": "slides" }));
-        let slides = answer["slides"].as_array().expect("it lists them").clone();
+        let response = watched.send_request(&json!({ "do": "slides" }));
+        let slides = response["slides"]
+            .as_array()
+            .expect("it lists them")
+            .clone();
         let name = |slide: &Value| format!("{} {}", slide["name"], slide["hidden"]);
         slides.iter().map(name).collect::<Vec<String>>().join(", ")
     };
@@ -425,14 +441,14 @@ fn slides_are_moved_copied_hidden_removed_and_added() {
             String::new(),
         ),
     ] {
-        let asked = json!({ "do": "change_slide", "row": row, "name": name, "action": act });
-        let answer = watched.answer(&asked);
-        assert!(answer["saved"].is_string(), "{act}: {answer}");
+        let request = json!({ "do": "change_slide", "row": row, "name": name, "action": act });
+        let response = watched.send_request(&request);
+        assert!(response["saved"].is_string(), "{act}: {response}");
         let now = names();
         assert!(expected.is_empty() || now == expected, "{act}: {now}");
     }
     // The copy has a scene of its own, and the slide of a lesson has brought its protocol.
-    let files = watched.files();
+    let files = watched.read_files();
     let scenes = String::from_utf8_lossy(&files["scenes.toml"]).into_owned();
     assert!(scenes.contains("[scene.one-2]"), "{scenes}");
     assert!(
@@ -446,8 +462,8 @@ fn slides_are_moved_copied_hidden_removed_and_added() {
 
 #[test]
 fn a_run_becomes_the_story_of_its_slide() {
-    let watched = Watched::of(&files());
-    let page = watched.send("GET /one.html?record", "Host: localhost\r\n", "");
+    let watched = Watched::of(&sample_files());
+    let page = watched.send_http("GET /one.html?record", "Host: localhost\r\n", "");
     let scene = page.split("id=\"scene\">").nth(1).expect("it has a scene");
     let scene = scene.split("</script>").next().unwrap_or_default();
     assert!(
@@ -465,14 +481,14 @@ fn a_run_becomes_the_story_of_its_slide() {
                 "say = '\"Me, too!\"', do = \"client 1",
             ],
         ),
-        // Without sentences, the protocol tells the run.
+        // Without sentences, the protocol narrates the run.
         (json!([]), ["client 2 asks.", "client 1 asks."]),
     ] {
         let run = "#run=0/1a1.4000a0/9000";
-        let asked =
+        let request =
             json!({ "do": "record_story", "page": "one.html", "run": run, "sentences": sentences });
-        let answer = watched.answer(&asked);
-        assert!(answer["saved"].is_string(), "{answer}");
+        let response = watched.send_request(&request);
+        assert!(response["saved"].is_string(), "{response}");
         let scenes = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
         for part in expected {
             assert!(
@@ -486,39 +502,39 @@ fn a_run_becomes_the_story_of_its_slide() {
 
 #[test]
 fn an_image_is_added_to_its_slide() {
-    let watched = Watched::of(&files());
-    let before = watched.files();
+    let watched = Watched::of(&sample_files());
+    let before = watched.read_files();
     let image = "PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA5IDkiLz4=";
     let dropped = json!({ "do": "add_image", "page": "index.html", "name": "My photo (1).SVG", "data": image });
-    let answer = watched.answer(&dropped);
-    assert!(answer["saved"].is_string(), "{answer}");
+    let response = watched.send_request(&dropped);
+    assert!(response["saved"].is_string(), "{response}");
 
-    let files = watched.files();
+    let files = watched.read_files();
     assert!(files["my-photo-1.svg"].starts_with(b"<svg"));
     let table = String::from_utf8_lossy(&files["slides.csv"]);
     assert!(table.contains("![my photo 1](my-photo-1.svg)"), "{table}");
-    watched.answer(&json!({ "do": "undo" }));
-    assert!(watched.files() == before, "the image goes, too");
+    watched.send_request(&json!({ "do": "undo" }));
+    assert!(watched.read_files() == before, "the image goes, too");
 
     for name in ["slides.tsv", "a.sh", "png", "a./../b"] {
         let dropped =
             json!({ "do": "add_image", "page": "index.html", "name": name, "data": image });
-        let answer = watched.answer(&dropped);
+        let response = watched.send_request(&dropped);
         assert!(
-            first_problem(&answer).contains("this kind of file"),
-            "{answer}"
+            first_problem(&response).contains("this kind of file"),
+            "{response}"
         );
     }
-    assert!(watched.files() == before);
+    assert!(watched.read_files() == before);
 }
 
 #[test]
 fn a_slide_brings_its_protocol_into_a_deck_that_has_none() {
     let watched = Watched::start(deck(), &[]);
     let act = json!({ "take": { "lesson": "clocks", "row": 1 } });
-    let asked = json!({ "do": "change_slide", "row": 0, "name": "A", "action": act });
-    let answer = watched.answer(&asked);
-    assert!(answer["saved"].is_string(), "{answer}");
+    let request = json!({ "do": "change_slide", "row": 0, "name": "A", "action": act });
+    let response = watched.send_request(&request);
+    assert!(response["saved"].is_string(), "{response}");
     assert_eq!(
         fs::read_dir(watched.path("protocols"))
             .expect("it is there")
@@ -528,29 +544,30 @@ fn a_slide_brings_its_protocol_into_a_deck_that_has_none() {
 }
 
 #[test]
-fn the_sentences_of_a_story_change_places_if_they_stay_true() {
-    let watched = Watched::of(&files());
+fn the_sentences_of_a_story_can_be_reordered_if_they_stay_true() {
+    let watched = Watched::of(&sample_files());
     let story = json!([
         { "say": "Client 1 *asks*.", "does": ["client 1"], "until": [] },
         { "say": "So does client 2.", "does": ["client 2"], "until": ["rest"] },
     ]);
-    let asked = json!({ "do": "set_story", "page": "one.html", "story": story });
-    let answer = watched.answer(&asked);
-    assert!(answer["saved"].is_string(), "{answer}");
+    let request = json!({ "do": "set_story", "page": "one.html", "story": story });
+    let response = watched.send_request(&request);
+    assert!(response["saved"].is_string(), "{response}");
     let scenes = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
     assert!(
         scenes.contains("{ say = 'Client 1 *asks*.', do = \"client 1\" }"),
         "{scenes}"
     );
 
-    let listed = watched.answer(&json!({ "do": "story", "page": "one.html" }));
+    let listed = watched.send_request(&json!({ "do": "story", "page": "one.html" }));
     assert_eq!(listed["story"][1]["happens"][0], "Client 2 asks.");
 
     let wrong = json!([{ "say": "Wrong.", "does": [], "until": ["client 1 gets ask"] }]);
-    let answer = watched.answer(&json!({ "do": "set_story", "page": "one.html", "story": wrong }));
+    let response =
+        watched.send_request(&json!({ "do": "set_story", "page": "one.html", "story": wrong }));
     assert!(
-        answer["error"]["problems"][0]["file"].is_string(),
-        "{answer}"
+        response["error"]["problems"][0]["file"].is_string(),
+        "{response}"
     );
     assert_eq!(
         fs::read_to_string(watched.path("scenes.toml")).ok(),
@@ -559,15 +576,15 @@ fn the_sentences_of_a_story_change_places_if_they_stay_true() {
 }
 
 #[test]
-fn values_that_somebody_points_at_become_a_claim() {
-    let watched = Watched::of(&files());
+fn selected_values_become_a_claim() {
+    let watched = Watched::of(&sample_files());
     let readings = |run: &str, meaning: &str, values: &[(&str, &str)]| {
-        let asked = json!({
+        let request = json!({
             "do": "conditions", "page": "one.html", "run": run, "purpose": meaning, "values": values,
         });
-        let answer = watched.answer(&asked);
-        let readings = answer["conditions"].as_array();
-        readings.unwrap_or_else(|| panic!("{answer}")).clone()
+        let response = watched.send_request(&request);
+        let readings = response["conditions"].as_array();
+        readings.unwrap_or_else(|| panic!("{response}")).clone()
     };
 
     // There is only one server, so there is only one way to say it.
@@ -588,8 +605,8 @@ fn values_that_somebody_points_at_become_a_claim() {
 
     let meant =
         json!({ "do": "add_claim", "page": "one.html", "condition": busy[0], "purpose": "goal" });
-    let answer = watched.answer(&meant);
-    assert!(answer["saved"].is_string(), "{answer}");
+    let response = watched.send_request(&meant);
+    assert!(response["saved"].is_string(), "{response}");
     let protocol = fs::read_to_string(watched.path("protocols/ask.protocol"));
     let claim = "\n\ngoal once_server_1_state_busy\n    server(1).state = busy\n    \
                  say \"Server 1 has state busy.\"\n";
@@ -598,7 +615,7 @@ fn values_that_somebody_points_at_become_a_claim() {
 
 /// A run that breaks a claim becomes the story of a new slide.
 #[test]
-fn the_run_of_a_mistake_is_kept() {
+fn a_counterexample_becomes_a_slide() {
     let protocol = "role client  outside
     left = 1
 
@@ -653,10 +670,10 @@ story = [
     assert_eq!(text("scenes.toml"), expected);
 }
 
-/// A workspace with the deck of [`files`].
-fn workspace() -> Workspace {
+/// A workspace with the deck of [`sample_files`].
+fn sample_workspace() -> Workspace {
     let mut deck = Inputs::default();
-    let files = files().into_iter();
+    let files = sample_files().into_iter();
     deck.content.files = files
         .map(|(name, text)| (name.into(), text.into()))
         .collect();
@@ -669,7 +686,7 @@ fn workspace() -> Workspace {
 fn random_edit(workspace: &mut Workspace, chance: &mut Stream) -> Value {
     let mut pick = |n: usize| chance.below(n as u32) as usize;
     let mut request = match pick(4) {
-        0 => drawing(3 * pick(3)),
+        0 => add_drawing_request(3 * pick(3)),
         1 => {
             let slides = respond(workspace, &json!({ "do": "slides" }))["slides"].clone();
             let count = slides.as_array().map_or(0, Vec::len);
@@ -696,7 +713,7 @@ fn random_edit(workspace: &mut Workspace, chance: &mut Stream) -> Value {
             });
         }
         _ => {
-            let mut requests = writing_requests();
+            let mut requests = sample_edit_requests();
             requests.swap_remove(pick(requests.len()))
         }
     };
@@ -709,7 +726,7 @@ fn undoing_any_edits_restores_every_byte_and_redoing_restores_the_edits() {
     let mut saved_kinds = BTreeSet::new();
     for seed in 1..=sized(12, 200) as u32 {
         let mut chance = Stream::new([seed, 0x9e37_79b9, seed.wrapping_mul(0x85eb_ca6b), 7]);
-        let mut workspace = workspace();
+        let mut workspace = sample_workspace();
         let files = |workspace: &Workspace| workspace.inputs().content.files.clone();
 
         // `versions[current]` is the deck; those after it can be redone.
@@ -751,13 +768,13 @@ fn undoing_any_edits_restores_every_byte_and_redoing_restores_the_edits() {
 
 #[test]
 fn a_problem_names_its_file_its_line_and_its_slide() {
-    let mut workspace = workspace();
+    let mut workspace = sample_workspace();
     let texts = respond(
         &mut workspace,
         &json!({ "do": "texts", "page": "one.html" }),
     );
     let caption = &texts["texts"][3];
-    let (file, code) = files()[3];
+    let (file, code) = sample_files()[3];
     let story = json!([{ "say": "A.", "does": ["clint 1"], "until": [] }]);
     for (request, file, line, word) in [
         (
@@ -801,7 +818,7 @@ fn a_problem_names_its_file_its_line_and_its_slide() {
 /// Scripts outside of this project edit a watched deck with these.
 #[test]
 fn texts_and_slides_can_be_changed_under_the_earlier_names_of_their_requests() {
-    let mut workspace = workspace();
+    let mut workspace = sample_workspace();
     let texts = respond(
         &mut workspace,
         &json!({ "do": "texts", "page": "one.html" }),
@@ -821,27 +838,27 @@ fn texts_and_slides_can_be_changed_under_the_earlier_names_of_their_requests() {
 }
 
 #[test]
-fn a_moment_becomes_a_question_an_opening_or_a_way() {
-    let watched = Watched::of(&files());
+fn a_moment_becomes_a_question_an_opening_or_a_shortest_path() {
+    let watched = Watched::of(&sample_files());
     let scenes = || fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
     let ask = |answer: &str, run: &str, when: &str| {
-        watched.answer(&json!({
+        watched.send_request(&json!({
             "do": "set_question", "page": "one.html", "run": run, "question": "What does it do?",
             "answers": ["It sleeps", answer], "right": 1, "when": when,
         }))
     };
 
     // Synod finds out which value the answer names.
-    let asked = json!({
+    let request = json!({
         "do": "conditions", "page": "one.html", "run": "#beat=1", "purpose": "answer", "values": [],
         "answer": "It is busy",
     });
-    let readings = watched.answer(&asked);
+    let readings = watched.send_request(&request);
     let when = readings["conditions"][0]["expression"].as_str();
     assert_eq!(when, Some("server(1).state = busy"), "{readings}");
 
-    let answer = ask("It is busy", "#beat=1", "server(1).state = busy");
-    assert!(answer["saved"].is_string(), "{answer}");
+    let response = ask("It is busy", "#beat=1", "server(1).state = busy");
+    assert!(response["saved"].is_string(), "{response}");
     let guess = "guess = [\n  { say = \"It sleeps\" },\n  \
                  { say = \"It is busy\", when = \"server(1).state = busy\" },\n]\n";
     assert!(scenes().contains(guess), "{}", scenes());
@@ -849,8 +866,8 @@ fn a_moment_becomes_a_question_an_opening_or_a_way() {
     assert!(table.contains("What does it do?"), "{table}");
 
     // A question about an idea, and a run that somebody has played.
-    let answer = ask("It waits", "#run=0/0a1/9000", "");
-    assert!(answer["saved"].is_string(), "{answer}");
+    let response = ask("It waits", "#run=0/0a1/9000", "");
+    assert!(response["saved"].is_string(), "{response}");
     let expected = "{ say = \"It waits\", right = true }";
     assert!(
         scenes().contains(expected) && scenes().contains("client 2"),
@@ -860,31 +877,31 @@ fn a_moment_becomes_a_question_an_opening_or_a_way() {
 
     // An answer that is not right is not written.
     let before = scenes();
-    let answer = ask("It is idle", "#beat=1", "server(1).state = idle");
+    let response = ask("It is idle", "#beat=1", "server(1).state = idle");
     assert!(
-        answer["error"]["problems"][0]["file"].is_string(),
-        "{answer}"
+        response["error"]["problems"][0]["file"].is_string(),
+        "{response}"
     );
     assert_eq!(scenes(), before);
 
     let moment = json!({ "do": "set_start", "page": "one.html", "run": "#run=0/0a0/9000" });
-    let answer = watched.answer(&moment);
-    assert!(answer["saved"].is_string(), "{answer}");
+    let response = watched.send_request(&moment);
+    assert!(response["saved"].is_string(), "{response}");
     assert!(scenes().contains("start = [\"client 1\"]"), "{}", scenes());
-    watched.answer(&json!({ "do": "undo" }));
+    watched.send_request(&json!({ "do": "undo" }));
 
-    // What does happen is not claimed never to happen.
+    // An invariant that a run breaks is rejected.
     let reading = &readings["conditions"][0];
     let never =
         json!({ "do": "add_claim", "page": "one.html", "condition": reading, "purpose": "never" });
-    let answer = watched.answer(&never);
+    let response = watched.send_request(&never);
     assert!(
-        answer["error"]["problems"][0]["file"].is_string(),
-        "{answer}"
+        response["error"]["problems"][0]["file"].is_string(),
+        "{response}"
     );
 
-    let way =
-        watched.answer(&json!({ "do": "shortest_path", "page": "one.html", "condition": reading }));
+    let way = watched
+        .send_request(&json!({ "do": "shortest_path", "page": "one.html", "condition": reading }));
     let moves = way["steps"].as_array().expect("there is one").iter();
     let moves: Vec<&Value> = moves.filter(|it| it["is_move"] == true).collect();
     assert_eq!(moves.len(), 1, "{way}");
@@ -894,14 +911,14 @@ fn a_moment_becomes_a_question_an_opening_or_a_way() {
     let shown = json!({
         "do": "add_claim", "page": "one.html", "condition": reading, "purpose": "goal", "show_run": true,
     });
-    let answer = watched.answer(&shown);
-    let place = answer["saved"].as_str().unwrap_or_default();
-    assert!(place.contains("a new slide"), "{answer}");
+    let response = watched.send_request(&shown);
+    let place = response["saved"].as_str().unwrap_or_default();
+    assert!(place.contains("a new slide"), "{response}");
     let now = scenes();
     let added = now.strip_prefix(&before).unwrap_or_else(|| panic!("{now}"));
     let find = "server = 1 }\nfind = \"once_server_1_state_busy\"\n";
     assert!(added.ends_with(find), "{now}");
-    let texts = watched.texts("one-2.html");
+    let texts = watched.list_fields("one-2.html");
     assert_eq!(texts[0]["written"], "Server 1 has state busy");
 }
 
@@ -923,18 +940,18 @@ fn a_claim_about_any_actors_names_them() {
         ("protocols/lamps.protocol", protocol),
     ]);
     let values = ["lamp 1", "lamp 2"].map(|lamp| [(lamp, "light"), (lamp, "power")]);
-    let asked = json!({
+    let request = json!({
         "do": "conditions", "page": "index.html", "run": "#run=0/0a0/900", "purpose": "goal",
         "values": values.concat(),
     });
-    let reading = &watched.answer(&asked)["conditions"][0];
+    let reading = &watched.send_request(&request)["conditions"][0];
     let words = "a lamp has light lit and power 5, and another lamp has light out and power 0";
     assert_eq!(reading["description"], words);
 
     let meant =
         json!({ "do": "add_claim", "page": "index.html", "condition": reading, "purpose": "goal" });
-    let answer = watched.answer(&meant);
-    assert!(answer["saved"].is_string(), "{answer}");
+    let response = watched.send_request(&meant);
+    assert!(response["saved"].is_string(), "{response}");
     let protocol = fs::read_to_string(watched.path("protocols/lamps.protocol"));
     let say = "say \"{a} has light lit and power 5, and {b} has light out and power 0.\"\n";
     assert!(protocol.expect("it is there").ends_with(say));
@@ -946,28 +963,28 @@ fn no_request_changes_line_endings_or_a_byte_order_mark() {
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
         (name, format!("\u{feff}{}", text.replace('\n', "\r\n")))
     };
-    let saved: Vec<(&str, String)> = files().into_iter().map(windows).collect();
+    let saved: Vec<(&str, String)> = sample_files().into_iter().map(windows).collect();
     let saved: Vec<(&str, &str)> = saved.iter().map(|(name, text)| (*name, &**text)).collect();
     let watched = Watched::of(&saved);
-    let before = watched.files();
+    let before = watched.read_files();
 
-    for mut request in writing_requests() {
+    for mut request in sample_edit_requests() {
         request["page"] = "one.html".into();
-        let answer = watched.answer(&request);
-        assert!(answer["saved"].is_string(), "{request}: {answer}");
-        let now = watched.files();
+        let response = watched.send_request(&request);
+        assert!(response["saved"].is_string(), "{request}: {response}");
+        let now = watched.read_files();
         assert!(now != before, "{request}");
         for name in before.keys() {
             let text = String::from_utf8_lossy(&now[name]);
             let is_kept = text.starts_with('\u{feff}') && !text.replace("\r\n", "").contains('\n');
             assert!(is_kept, "{request}: {text:?}");
         }
-        watched.answer(&json!({ "do": "undo" }));
+        watched.send_request(&json!({ "do": "undo" }));
     }
 }
 
-/// Requests that change the deck of [`files`], without their page.
-fn writing_requests() -> Vec<Value> {
+/// Requests that change the deck of [`sample_files`], without their page.
+fn sample_edit_requests() -> Vec<Value> {
     let run = "#run=0/0a1/9000";
     let scene = "[scene.kept]\nprotocol = \"ask\"\ncast = { client = 1, server = 1 }\n";
     let reading = json!({
@@ -976,7 +993,7 @@ fn writing_requests() -> Vec<Value> {
     });
     let story = json!([{ "say": "One.", "does": ["client 2"], "until": [] }]);
     let slide = |act| json!({ "do": "change_slide", "row": 1, "name": "A scene", "action": act });
-    let (file, code) = ("protocols/ask.protocol", files()[3].1);
+    let (file, code) = ("protocols/ask.protocol", sample_files()[3].1);
     vec![
         json!({ "do": "add_counterexample", "scene": scene }),
         json!({ "do": "record_story", "run": run }),
@@ -1000,7 +1017,7 @@ fn writing_requests() -> Vec<Value> {
 }
 
 /// A request that adds a drawing of about this many bytes to the first slide.
-fn drawing(size: usize) -> Value {
+fn add_drawing_request(size: usize) -> Value {
     // The opening tag, spaces and the closing tag each have a multiple of three bytes.
     let start = "PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA5IDkiICA+";
     let data = format!("{start}{}PC9zdmc+", "ICAg".repeat(size / 3));
@@ -1016,12 +1033,12 @@ fn a_list_is_edited_as_lines_and_stays_a_list() {
             "title\tsubtitle\nA<br>B\tAsk:<br>- one<br>- two\n",
         ),
     ]);
-    let texts = watched.texts("index.html");
+    let texts = watched.list_fields("index.html");
     assert_eq!(texts[0]["written"], "A<br>B");
     assert_eq!(texts[3]["written"], "Ask:\n- one\n- two");
 
-    watched.write("index.html", "text", "Ask:\n- one\n- two\n- three");
-    watched.answer(&drawing(0));
+    watched.set_text_by_label("index.html", "text", "Ask:\n- one\n- two\n- three");
+    watched.send_request(&add_drawing_request(0));
     assert_eq!(
         fs::read_to_string(watched.path("slides.tsv")).expect("it is there"),
         "title\tsubtitle\nA<br>B\tAsk:<br>- one<br>- two<br>- three<br><br>![a](a.svg)\n"
@@ -1030,10 +1047,10 @@ fn a_list_is_edited_as_lines_and_stays_a_list() {
 
 #[test]
 fn an_image_that_a_build_could_not_read_is_refused() {
-    let watched = Watched::of(&files());
-    let before = watched.files();
-    let answer = watched.answer(&drawing(17 << 20));
-    let why = first_problem(&answer);
+    let watched = Watched::of(&sample_files());
+    let before = watched.read_files();
+    let response = watched.send_request(&add_drawing_request(17 << 20));
+    let why = first_problem(&response);
     assert!(why.contains("larger than 16 MB"), "{why}");
-    assert!(watched.files() == before);
+    assert!(watched.read_files() == before);
 }

@@ -1,5 +1,4 @@
-//! Shows Synod the values of a moment, and compares what it offers to say about them with what the
-//! authors of the lessons have written.
+//! Checks that the conditions suggested for selected values include the claims of the lessons.
 
 use crate::edit::respond;
 use crate::lessons::{content, lessons};
@@ -21,12 +20,12 @@ use synod::simulation::world::World;
 use synod::workspace::Workspace;
 use synod::workspace::edit::claims::{ConditionPurpose, suggest_for_values};
 
-/// The number of moments in which conditions are compared, of each kind.
-const MOMENTS: usize = 100;
+/// The maximum number of reachable worlds in which conditions are compared.
+const WORLDS_MAX: usize = 100;
 
-/// Moments that readers may come to see, the end of the story first, and others that are made from
-/// their parts: in a protocol that works, nobody comes to see how an invariant breaks.
-fn moments(play: &Play) -> Vec<World> {
+/// Returns reachable worlds, the end of the story first, and then random mixtures of them. Only the
+/// mixtures can break the invariants of a correct protocol.
+fn sample_worlds(play: &Play) -> Vec<World> {
     let mut seen = vec![play.opening.clone()];
     for event in play.story.events() {
         let mut world = seen[seen.len() - 1].clone();
@@ -36,7 +35,7 @@ fn moments(play: &Play) -> Vec<World> {
     seen.reverse();
     for run in 0..RUNS {
         visit_random_run(play, run, |world| {
-            if seen.len() < MOMENTS && !seen.iter().any(|it| it.actors == world.actors) {
+            if seen.len() < WORLDS_MAX && !seen.iter().any(|it| it.actors == world.actors) {
                 seen.push(world.clone());
             }
         });
@@ -45,7 +44,7 @@ fn moments(play: &Play) -> Vec<World> {
     let mut chance = Stream::new([7; 4]);
     let real = seen.len();
     let mut pick = |below: usize| chance.below(below as u32) as usize;
-    for nth in 0..2 * MOMENTS {
+    for nth in 0..2 * WORLDS_MAX {
         let mut mixed = seen[pick(real)].clone();
         for actor in 0..mixed.actors.len() {
             mixed.actors[actor] = seen[pick(real)].actors[actor].clone();
@@ -62,28 +61,27 @@ fn moments(play: &Play) -> Vec<World> {
     seen
 }
 
-/// The position of the reading that means the same as a claim, among those that Synod offers for
-/// the values that decide it at one moment. `Some(None)` if there is none, and `None` if there is
-/// no such moment.
-fn offered(
+/// Selects the values that decide a claim in one world, and returns the rank of the equivalent
+/// suggestion. `Some(None)` if none is equivalent, and `None` if no world is suitable.
+fn find_rank_of_claim(
     play: &Play,
-    moments: &[World],
+    worlds: &[World],
     claim: &Claim,
-    meaning: ConditionPurpose,
+    purpose: ConditionPurpose,
 ) -> Option<Option<usize>> {
     let rules = play.rules();
-    let is = !matches!(meaning, ConditionPurpose::Never);
+    let is = !matches!(purpose, ConditionPurpose::Never);
     let truths = |claim: &Claim| -> Vec<Option<bool>> {
-        let all = moments.iter();
+        let all = worlds.iter();
         all.map(|world| holds_in(rules, &claim.condition, world).ok())
             .collect()
     };
     let wanted = truths(claim);
-    let moment = &moments[wanted.iter().position(|it| *it == Some(is))?];
-    let readings = suggest_for_values(play, moment, meaning, &decides(rules, claim, moment));
+    let moment = &worlds[wanted.iter().position(|it| *it == Some(is))?];
+    let suggestions = suggest_for_values(play, moment, purpose, &decides(rules, claim, moment));
 
     let place = Source::new("", "").place(0..0);
-    let texts = readings
+    let texts = suggestions
         .iter()
         .flat_map(|it| [&it.expression, &it.negation])
         .map(|text| (text.as_str(), place.clone()));
@@ -102,15 +100,15 @@ fn offered(
 }
 
 /// The claims of a scene and the answers to its question, each with its kind and its text.
-fn written(play: &Play) -> Vec<(&'static str, String, Claim, ConditionPurpose)> {
-    let mut written = Vec::new();
+fn list_authored_claims(play: &Play) -> Vec<(&'static str, String, Claim, ConditionPurpose)> {
+    let mut claims = Vec::new();
     for claim in &play.program.claims {
         let text = play.whole.source.text[claim.condition.range.clone()].to_string();
         match claim.kind {
             ClaimKind::Invariant => {
-                written.push(("invariant", text, claim.clone(), ConditionPurpose::Never));
+                claims.push(("invariant", text, claim.clone(), ConditionPurpose::Never));
             }
-            ClaimKind::Goal => written.push(("goal", text, claim.clone(), ConditionPurpose::Goal)),
+            ClaimKind::Goal => claims.push(("goal", text, claim.clone(), ConditionPurpose::Goal)),
             _ => {}
         }
     }
@@ -124,14 +122,14 @@ fn written(play: &Play) -> Vec<(&'static str, String, Claim, ConditionPurpose)> 
                 ..claim.clone()
             };
             let text = format!("{} {}", play.place.range.start, answer.say.value);
-            written.push(("answer", text, claim, ConditionPurpose::Answer));
+            claims.push(("answer", text, claim, ConditionPurpose::Answer));
         }
     }
-    written
+    claims
 }
 
 #[test]
-fn what_the_authors_of_lessons_have_written_is_among_the_readings() {
+fn most_claims_of_the_lessons_are_among_the_suggestions() {
     let mut decks = lessons();
     let paxos = Path::new(env!("SYNOD_ROOT")).join("content");
     decks.insert("paxos".to_string(), paxos);
@@ -146,12 +144,12 @@ fn what_the_authors_of_lessons_have_written_is_among_the_readings() {
             .iter()
             .filter_map(|scene| scene.play.as_ref())
         {
-            let moments = moments(play);
-            for (kind, text, claim, meaning) in written(play) {
+            let worlds = sample_worlds(play);
+            for (kind, text, claim, purpose) in list_authored_claims(play) {
                 if known.contains(&text) {
                     continue;
                 }
-                if let Some(rank) = offered(play, &moments, &claim, meaning) {
+                if let Some(rank) = find_rank_of_claim(play, &worlds, &claim, purpose) {
                     let [all, offered, first] = found.entry(kind).or_default();
                     *all += 1;
                     *offered += usize::from(rank.is_some());

@@ -17,8 +17,8 @@ use synod::story::record::{Part, Wording, record};
 use synod::story::solve::solve;
 use synod::table::keyed::Placed;
 
-/// The only scene of a file, called `a`.
-fn scene(text: &str) -> Scene {
+/// Parses a file whose only scene is called `a`.
+fn parse_scene(text: &str) -> Scene {
     let mut scenes = foretold::read("en", &[], text.as_bytes());
     scenes.remove("a").expect("it is there")
 }
@@ -34,9 +34,9 @@ fn sentence(say: &str, does: &[&str], until: &[&str]) -> Sentence {
     }
 }
 
-/// The file with another story.
-fn written(text: &str, story: &[Sentence]) -> String {
-    let (place, new) = write(&scene(text), story).expect("there is room");
+/// Returns the file after its story has been replaced.
+fn replace_story(text: &str, story: &[Sentence]) -> String {
+    let (place, new) = write(&parse_scene(text), story).expect("there is room");
     let [before, after] = [&text[..place.range.start], &text[place.range.end..]];
     format!("{before}{new}{after}")
 }
@@ -56,15 +56,18 @@ fn a_new_story_comes_after_the_keys_of_its_scene() {
     let after = "\n\n[scene.a.says]\nclient = \"a\"\n\n[scene.b]\ncast = { client = 1 }\n";
     for (before, after) in [("", ""), (" # one", after)] {
         let expected = format!("{cast}{before}\n{lines}{after}");
-        assert_eq!(written(&format!("{cast}{before}{after}"), &story), expected);
+        assert_eq!(
+            replace_story(&format!("{cast}{before}{after}"), &story),
+            expected
+        );
     }
 
-    let inline = scene("scene.a = { cast = { client = 1 } }\n");
+    let inline = parse_scene("scene.a = { cast = { client = 1 } }\n");
     assert!(write(&inline, &story).is_err());
 }
 
 /// A scene with a story, whose lines have comments.
-const TOLD: &str = r#"[scene.a]
+const COMMENTED_STORY: &str = r#"[scene.a]
 story    = [ # the first
   { look = "process 1",  say = "One." },
   # the second
@@ -77,47 +80,47 @@ protocol = "lamport"
 #[test]
 fn sentences_that_stay_keep_their_lines() {
     let protocol = foretold::file("lessons/clocks/protocols/lamport.protocol");
-    let mut scenes = foretold::read("en", &[("lamport", protocol)], TOLD.as_bytes());
+    let mut scenes = foretold::read("en", &[("lamport", protocol)], COMMENTED_STORY.as_bytes());
     let scene = scenes.remove("a").expect("it is there");
-    let written = |story: &[Sentence]| {
+    let rewrite = |story: &[Sentence]| {
         let (place, new) = write(&scene, story).expect("there is room");
-        TOLD.replacen(&TOLD[place.range], &new, 1)
+        COMMENTED_STORY.replacen(&COMMENTED_STORY[place.range], &new, 1)
     };
 
     let mut story = read(&scene);
-    assert_eq!(written(&story), TOLD);
+    assert_eq!(rewrite(&story), COMMENTED_STORY);
 
     story[1].wording.until.push("rest".to_string());
     let old = r#"tell process 2", look = "process 2" }, # it waits"#;
     let changed = r#"tell process 2", until = "rest", look = "process 2" }, # it waits"#;
-    assert_eq!(written(&story), TOLD.replace(old, changed));
+    assert_eq!(rewrite(&story), COMMENTED_STORY.replace(old, changed));
 
     story.push(sentence("Three.", &[], &[]));
     let more = format!(
         "{},\n  {{ say = \"Three.\" }},",
         changed.replace(", # it waits", "")
     );
-    assert_eq!(written(&story), TOLD.replace(old, &more));
+    assert_eq!(rewrite(&story), COMMENTED_STORY.replace(old, &more));
 
     story.remove(0);
-    assert!(!written(&story).contains("One.") && written(&story).contains("'Two.'"));
+    assert!(!rewrite(&story).contains("One.") && rewrite(&story).contains("'Two.'"));
 }
 
 #[test]
 fn labels_replace_a_list_or_become_a_new_one() {
     let labels = ["adopt".to_string()];
     let text = "[scene.a]\ncast = { client = 1 }\n";
-    let edit = write_labels(&scene(text), "without", &labels).expect("there is room");
+    let edit = write_labels(&parse_scene(text), "without", &labels).expect("there is room");
     let (place, new) = edit.expect("it changes something");
     assert_eq!(
         (place.range, new.as_str()),
         (31..31, "\nwithout = [\"adopt\"]")
     );
-    assert_eq!(write_labels(&scene(text), "without", &[]), Ok(None));
+    assert_eq!(write_labels(&parse_scene(text), "without", &[]), Ok(None));
 }
 
 /// The stories of the lessons, or some of them in the quick suite.
-fn stories() -> Vec<(String, Scene)> {
+fn list_lesson_stories() -> Vec<(String, Scene)> {
     let mut all = Vec::new();
     for (name, folder) in lessons() {
         let scenes = content(&name, &deck_in(&folder)).scenes.into_iter();
@@ -130,8 +133,8 @@ fn stories() -> Vec<(String, Scene)> {
     all.into_iter().step_by(sized(8, 1)).collect()
 }
 
-/// The parts of a run that end at these times.
-fn parts(events: &[Event], ends: &[u32]) -> Vec<Part> {
+/// Splits a run into beats that end at these times.
+fn split_into_beats(events: &[Event], ends: &[u32]) -> Vec<Part> {
     let mut from = 0;
     let part = |end: &u32| {
         let to = events.partition_point(|event| event.at <= *end);
@@ -146,10 +149,13 @@ fn parts(events: &[Event], ends: &[u32]) -> Vec<Part> {
     ends.iter().map(part).collect()
 }
 
-/// What the actors hold at the end of each sentence.
-type Held = Vec<Vec<(bool, Vec<Value>)>>;
+/// For the end of each beat, whether each actor is up, and its registers.
+type ActorStates = Vec<Vec<(bool, Vec<Value>)>>;
 
-fn held<'s>(play: &Play, sentences: impl Iterator<Item = Vec<&'s Step>>) -> Held {
+fn states_after_beats<'s>(
+    play: &Play,
+    sentences: impl Iterator<Item = Vec<&'s Step>>,
+) -> ActorStates {
     let mut world = play.opening.clone();
     let after = |steps: Vec<&Step>| {
         for step in steps {
@@ -164,23 +170,23 @@ fn held<'s>(play: &Play, sentences: impl Iterator<Item = Vec<&'s Step>>) -> Held
 }
 
 /// The most processor time that it may take to write a story, in milliseconds. Most take 20.
-const WRITING_MS_MAX: u64 = 1_000;
+const RECORDING_MS_MAX: u64 = 1_000;
 
 /// How long this thread has kept a processor busy, in milliseconds. Always 0 outside of Linux.
-fn busy_ms() -> u64 {
+fn thread_cpu_ms() -> u64 {
     let times = std::fs::read_to_string("/proc/thread-self/schedstat").unwrap_or_default();
     let ns = times.split(' ').next().and_then(|ns| ns.parse().ok());
     ns.unwrap_or(0) / 1_000_000
 }
 
-/// The number of sentences of a run after which the build comes to the same, if it gets the ones
-/// that are written from the run.
-fn found_again(name: &str, play: &Play, parts: &[Part]) -> usize {
+/// Records a run as a story and solves that story. Returns the number of beats after which both
+/// runs are in the same state.
+fn count_reproduced_beats(name: &str, play: &Play, parts: &[Part]) -> usize {
     let goes_on = play.find.is_some();
-    let start = busy_ms();
+    let start = thread_cpu_ms();
     let recorded = record(play.stage(0), goes_on, parts);
-    let took = busy_ms() - start;
-    assert!(took <= WRITING_MS_MAX, "{name} took {took} ms");
+    let took = thread_cpu_ms() - start;
+    assert!(took <= RECORDING_MS_MAX, "{name} took {took} ms");
 
     let wordings = match recorded {
         Ok(wordings) => wordings,
@@ -207,8 +213,8 @@ fn found_again(name: &str, play: &Play, parts: &[Part]) -> usize {
     let recorded = parts
         .iter()
         .map(|part| part.events.iter().map(|event| &event.step).collect());
-    let recorded = held(play, recorded);
-    let solved = held(play, solved.iter().map(|(_, steps)| steps.iter().collect()));
+    let recorded = states_after_beats(play, recorded);
+    let solved = states_after_beats(play, solved.iter().map(|(_, steps)| steps.iter().collect()));
     let same = recorded
         .iter()
         .zip(&solved)
@@ -217,13 +223,13 @@ fn found_again(name: &str, play: &Play, parts: &[Part]) -> usize {
 }
 
 #[test]
-fn the_stories_of_lessons_are_found_again_from_their_runs() {
+fn the_stories_of_lessons_are_reproduced_from_their_runs() {
     let (mut all, mut same) = (0, 0);
-    for (name, scene) in stories() {
+    for (name, scene) in list_lesson_stories() {
         let play = scene.play.as_ref().expect("it plays");
-        let parts = parts(play.story.events(), &play.story.times.ends);
+        let parts = split_into_beats(play.story.events(), &play.story.times.ends);
         all += parts.len();
-        same += found_again(&name, play, &parts);
+        same += count_reproduced_beats(&name, play, &parts);
     }
     println!("{same} of {all} sentences");
     assert!(same * 100 >= all * 98, "{same} of {all} sentences");
@@ -246,7 +252,7 @@ fn is_click(play: &Play, act: &Act) -> bool {
 #[test]
 fn runs_that_readers_have_played_become_stories() {
     let (mut all, mut same) = (0, 0);
-    for (name, scene) in stories() {
+    for (name, scene) in list_lesson_stories() {
         let play = scene.play.as_ref().expect("it plays");
         let times = &play.story.times;
         let clicks = times
@@ -257,15 +263,15 @@ fn runs_that_readers_have_played_become_stories() {
         let end = times.ends.last().expect("it has sentences");
         let run = timeline::play(play.stage(0), &clicks, Until::Time(*end));
 
-        let parts = parts(&run.expect("it can be played").events, &times.ends);
+        let parts = split_into_beats(&run.expect("it can be played").events, &times.ends);
         all += parts.len();
-        same += found_again(&name, play, &parts);
+        same += count_reproduced_beats(&name, play, &parts);
     }
     println!("{same} of {all} sentences");
     assert!(same * 100 >= all * 95, "{same} of {all} sentences");
 }
 
-/// Nodes that never stop to tell each other what they have heard.
+/// Nodes that never stop telling each other what they have heard.
 const GOSSIP: &str = "role node
     heard = 0  \"has heard\"
 
@@ -332,7 +338,7 @@ story = [{ say = \"It asks twice.\", do = [\"client 1\", \"client 1\"] },
     let said: Vec<String> = play.story.events_of(1).iter().map(got).collect();
     assert_eq!(said, ["server 1: got 2.", "server 1: got 1."]);
 
-    let mut parts = parts(play.story.events(), &play.story.times.ends);
+    let mut parts = split_into_beats(play.story.events(), &play.story.times.ends);
     parts[1].events.truncate(1);
     let story = record(play.stage(0), false, &parts).expect("it can be told");
     assert_eq!(story[0].does, ["client 1", "client 1"]);
@@ -372,7 +378,7 @@ role server
         let said: Vec<String> = play.story.events_of(1).iter().map(said).collect();
         assert_eq!(said, ["server 2: got 1."]);
 
-        let parts = parts(play.story.events(), &play.story.times.ends);
+        let parts = split_into_beats(play.story.events(), &play.story.times.ends);
         let again = record(play.stage(0), false, &parts).expect("it can be told");
         assert_eq!(again[0].does, ["client 1", "hold client 1 > server 2"]);
         assert_eq!(again[1].until, ["server(2).got = 1"]);

@@ -8,7 +8,7 @@ use synod::site::Inputs;
 const LEDGER: &str = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 40 30'><rect width='9' height='9'/></svg>";
 
 /// A deck with these captions and an image.
-fn with_ledger(captions: &[&str], scenes: &str) -> Inputs {
+fn deck_with_image(captions: &[&str], scenes: &str) -> Inputs {
     let row = |(nth, caption)| format!("{nth}\tA\t{caption}\t1\t1\t1\t0\n");
     let rows: String = captions.iter().enumerate().map(row).collect();
     let mut deck = inputs(format!("{HEADER}{rows}").as_bytes(), scenes);
@@ -22,7 +22,7 @@ fn with_ledger(captions: &[&str], scenes: &str) -> Inputs {
 fn an_image_is_the_picture_of_a_slide_without_a_scene() {
     let image = "See ![two copies](ledger.svg)";
     let scene = "[scene.a]\nslides = [1]\ncast = { client = 1 }\n";
-    let mut deck = with_ledger(&[image, image, "Only words."], scene);
+    let mut deck = deck_with_image(&[image, image, "Only words."], scene);
     deck.extras.single = true;
     let site = built(&deck);
     let picture = "<div class=\"stage images\"";
@@ -54,7 +54,7 @@ fn an_image_is_the_picture_of_a_slide_without_a_scene() {
 
 #[test]
 fn a_deck_in_one_file_has_each_image_once_for_the_screen_and_once_for_paper() {
-    let mut deck = with_ledger(&["![a](ledger.svg)", "![a](ledger.svg)"], "");
+    let mut deck = deck_with_image(&["![a](ledger.svg)", "![a](ledger.svg)"], "");
     deck.extras.single = true;
     let site = built(&deck);
     let count = |name| page(&site, name).matches("base64,").count();
@@ -75,7 +75,7 @@ fn a_sentence_of_a_story_can_have_a_formula() {
             "[scene.a]\nslides = [0]\nprotocol = \"p\"\ncast = {{ client = 1 }}\n\
              story = [{{ say = {say}, do = \"client 1\" }}]\n"
         );
-        let mut deck = with_ledger(&[""], &scenes);
+        let mut deck = deck_with_image(&[""], &scenes);
         let protocol =
             "role client\n    n = 0\n    action ask by hand\n        when n = 0\n        n = 1\n";
         deck.content
@@ -158,7 +158,7 @@ fn names_of_files_from_a_mac_are_those_that_authors_type() {
 #[test]
 fn a_photo_that_a_drawing_lacks_is_a_warning() {
     let drawing = LEDGER.replace("</svg>", "<image href='photo.jpg'/></svg>");
-    let mut deck = with_ledger(&["![a](ledger.svg)"], "");
+    let mut deck = deck_with_image(&["![a](ledger.svg)"], "");
     deck.content
         .files
         .insert("ledger.svg".to_string(), drawing.into());
@@ -170,7 +170,7 @@ fn a_photo_that_a_drawing_lacks_is_a_warning() {
 }
 
 /// The first page of a deck with this title and this text, and the messages of its build.
-fn slide(title: &str, text: &str) -> (String, String) {
+fn build_first_page(title: &str, text: &str) -> (String, String) {
     let text = text.replace('"', "\"\"");
     let table = format!("title\tsubtitle\n{title}\t\"{text}\"\n");
     let (site, messages) = build(&inputs(table.as_bytes(), ""));
@@ -235,7 +235,7 @@ fn markup_of_other_programs_that_may_be_text_stays_with_a_warning() {
         ("A", "| Shown |<br>|—-|", "part of a table"),
         ("A", "| a |<br>|---|<br>| Shown | lost |", "more cells"),
     ] {
-        let (page, messages) = slide(title, text);
+        let (page, messages) = build_first_page(title, text);
         assert!(page.contains("Shown"), "{title} {text}");
         assert!(messages.contains(expected), "{title} {text}: {messages}");
     }
@@ -255,7 +255,7 @@ fn ordinary_text_is_not_taken_for_notes() {
         ":::: columns<br>::: column<br>Shown<br>:::<br>::::",
         "| a | b |<br>|---|---|<br>| Shown |<br>| 1 | `x` |",
     ] {
-        let (page, messages) = slide("Note: a title", text);
+        let (page, messages) = build_first_page("Note: a title", text);
         assert!(page.contains("Shown"), "{text}");
         assert_eq!(messages, "", "{text}");
     }
@@ -264,7 +264,7 @@ fn ordinary_text_is_not_taken_for_notes() {
 #[test]
 fn notes_in_html_are_errors_that_name_the_column_for_notes() {
     for text in ["<aside class='notes'>a</aside>", "a <!-- b -->"] {
-        let (site, messages) = build(&with_ledger(&[text], ""));
+        let (site, messages) = build(&deck_with_image(&[text], ""));
         assert!(site.is_none(), "{text}");
         assert!(messages.contains("the column `notes`"), "{messages}");
     }
@@ -284,14 +284,14 @@ fn punctuation_in_commands_stays_as_it_is_typed() {
         ),
         ("a---b, \"a\"--b, *a*--b", "a—b, “a”–b, <em>a</em>–b"),
     ] {
-        let (page, _) = slide("A", text);
+        let (page, _) = build_first_page("A", text);
         assert!(page.contains(&format!("<p>{expected}</p>")), "{text}");
     }
 }
 
 #[test]
 fn points_on_one_line_stay_points_in_a_cell_with_several_lines() {
-    let (page, _) = slide("A", "Ask:<br>- one<br>- two\n- three");
+    let (page, _) = build_first_page("A", "Ask:<br>- one<br>- two\n- three");
     let points = "<li>one</li>\n<li>two</li>\n<li>three</li>";
     assert!(page.contains(points));
 }
@@ -302,19 +302,19 @@ fn what_a_slide_cannot_show_is_a_warning() {
     assert!(site.is_some(), "{messages}");
     assert!(messages.contains("ignores the column `more`"), "{messages}");
 
-    let (_, messages) = build(&with_ledger(&["+ simple<br>- slow", ".center[Hi]"], ""));
+    let (_, messages) = build(&deck_with_image(&["+ simple<br>- slow", ".center[Hi]"], ""));
     assert!(messages.contains("look the same"), "{messages}");
-    let (_, product) = build(&with_ledger(&["*Wait* 2*10*3 seconds"], ""));
+    let (_, product) = build(&deck_with_image(&["*Wait* 2*10*3 seconds"], ""));
     assert_eq!(product.matches("begins italics").count(), 1, "{product}");
     assert!(messages.contains("read this as a style"), "{messages}");
 
-    let (_, messages) = build(&with_ledger(&["Read it.<br><br>[1]: Lamport1978"], ""));
+    let (_, messages) = build(&deck_with_image(&["Read it.<br><br>[1]: Lamport1978"], ""));
     assert!(messages.contains("defines a link"), "{messages}");
     let used = "Read [it].<br><br>[It]: https://example.org<br>[//]: # (for me)";
-    let (_, messages) = build(&with_ledger(&[used], ""));
+    let (_, messages) = build(&deck_with_image(&[used], ""));
     assert!(!messages.contains("defines a link"), "{messages}");
 
-    let (_, messages) = build(&with_ledger(&["- ![a](ledger.svg \"Below\")"], ""));
+    let (_, messages) = build(&deck_with_image(&["- ![a](ledger.svg \"Below\")"], ""));
     assert!(
         messages.contains("not shown below this image"),
         "{messages}"
@@ -324,7 +324,7 @@ fn what_a_slide_cannot_show_is_a_warning() {
 #[test]
 fn a_drawing_with_crlf_gives_the_same_page() {
     let [unix, windows] = ["\n", "\r\n"].map(|ending| {
-        let mut deck = with_ledger(&["![a](ledger.svg)"], "");
+        let mut deck = deck_with_image(&["![a](ledger.svg)"], "");
         let files = &mut deck.content.files;
         files.insert("ledger.svg".into(), format!("{LEDGER}{ending}").into());
         page(&built(&deck), "index.html")
@@ -335,6 +335,6 @@ fn a_drawing_with_crlf_gives_the_same_page() {
 #[test]
 fn no_number_of_warnings_drops_a_slide() {
     let pauses = "\\pause ".repeat(500);
-    let site = built(&with_ledger(&[pauses.as_str(); 22], ""));
+    let site = built(&deck_with_image(&[pauses.as_str(); 22], ""));
     assert!(site.files.contains_key("21.html"));
 }

@@ -7,10 +7,10 @@ use crate::watched::Watched;
 use serde_json::json;
 use std::fs;
 
-/// Whatever an author sees besides the page.
+/// The shadow root of the editor's overlay.
 pub const DESK: &str = "document.querySelector('#synod-edit')?.shadowRoot";
 
-fn deck() -> Watched {
+fn watch_sample_deck() -> Watched {
     let protocol = include_str!("../../content/protocols/single.protocol");
     Watched::of(&[
         ("deck.toml", "title = \"A deck\"\n"),
@@ -27,12 +27,12 @@ fn deck() -> Watched {
 }
 
 /// Leaves the watched deck before its server ends.
-async fn leave(browser: &Browser) {
+async fn leave_watched_deck(browser: &Browser) {
     browser.open(&address(browser.deck(), "index.html")).await;
 }
 
 /// Begins to edit the open page.
-async fn begin(browser: &Browser) {
+async fn start_editing(browser: &Browser) {
     browser.wait_for("document.readyState === 'complete'").await;
     browser.click("button.edit").await;
     browser
@@ -40,7 +40,7 @@ async fn begin(browser: &Browser) {
         .await;
 }
 
-/// A click on the button or the choice that says this.
+/// Returns a script that clicks the overlay's button or label with this text.
 pub fn press(words: &str) -> String {
     format!(
         "([...{DESK}.querySelectorAll('button, label')].find((it) => \
@@ -50,10 +50,10 @@ pub fn press(words: &str) -> String {
 
 /// A click, a word and Enter change the file, and then the page. The next page is edited, too, until
 /// the author is done.
-pub async fn texts(browser: &mut Browser) {
-    let watched = deck();
+pub async fn edit_texts_in_place(browser: &mut Browser) {
+    let watched = watch_sample_deck();
     browser.open(&watched.address("one.html")).await;
-    begin(browser).await;
+    start_editing(browser).await;
     for (selector, new, file) in [
         ("h1", "Another headline", "slides.tsv"),
         (".caption p", "Another *caption*", "slides.tsv"),
@@ -78,7 +78,7 @@ pub async fn texts(browser: &mut Browser) {
             .await;
     }
 
-    // Escape gives up, and nothing is written.
+    // Escape cancels, and nothing is written.
     let before = fs::read(watched.path("slides.tsv")).expect("it is there");
     browser
         .wait_for("!!document.querySelector('h1[data-edits]')")
@@ -90,14 +90,14 @@ pub async fn texts(browser: &mut Browser) {
         .wait_for(&format!("!{DESK}.querySelector('.field')"))
         .await;
     assert_eq!(fs::read(watched.path("slides.tsv")).ok(), Some(before));
-    leave(browser).await;
+    leave_watched_deck(browser).await;
 }
 
 /// An error appears at the field. The text stays there, also after a reload, until Escape.
-pub async fn mistakes(browser: &mut Browser) {
-    let watched = deck();
+pub async fn text_draft(browser: &mut Browser) {
+    let watched = watch_sample_deck();
     browser.open(&watched.address("index.html")).await;
-    begin(browser).await;
+    start_editing(browser).await;
     browser.click(".caption p").await;
     browser.press(" [link](nowhere.html)\u{e007}").await;
     let note = format!("{DESK}.querySelector('.note:not([hidden])')");
@@ -133,14 +133,14 @@ pub async fn mistakes(browser: &mut Browser) {
         browser.press("\u{e00c}").await;
         browser.wait_for(&format!("!{field}")).await;
     }
-    leave(browser).await;
+    leave_watched_deck(browser).await;
 }
 
 /// The buttons below a slide put it in another place. That can be undone and redone.
-pub async fn slides(browser: &mut Browser) {
-    let watched = deck();
+pub async fn move_undo_and_redo_slide(browser: &mut Browser) {
+    let watched = watch_sample_deck();
     browser.open(&watched.address("overview.html")).await;
-    begin(browser).await;
+    start_editing(browser).await;
     browser
         .click("#slides li:nth-child(3) .synod-tools button:nth-child(2)")
         .await;
@@ -163,14 +163,14 @@ pub async fn slides(browser: &mut Browser) {
                 { key: 'Z', ctrlKey: true, shiftKey: true, bubbles: true }))";
     browser.ask(redo).await;
     browser.wait_for(second).await;
-    leave(browser).await;
+    leave_watched_deck(browser).await;
 }
 
 /// An author clicks somebody, says what has happened, and has a story.
-pub async fn records(browser: &mut Browser) {
-    let watched = deck();
+pub async fn record_story(browser: &mut Browser) {
+    let watched = watch_sample_deck();
     browser.open(&watched.address("one.html")).await;
-    begin(browser).await;
+    start_editing(browser).await;
     browser.ask(&press("Story")).await;
     browser
         .wait_for(&format!("!!{DESK}.querySelector('.records')"))
@@ -208,14 +208,14 @@ pub async fn records(browser: &mut Browser) {
     browser.wait_for("window.asked === 2").await;
     let after = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
     assert_eq!(after, scenes);
-    leave(browser).await;
+    leave_watched_deck(browser).await;
 }
 
 /// An author plays to a moment, clicks the value that matters, and has a goal.
-pub async fn moments(browser: &mut Browser) {
-    let watched = deck();
+pub async fn add_goal(browser: &mut Browser) {
+    let watched = watch_sample_deck();
     browser.open(&watched.address("one.html")).await;
-    begin(browser).await;
+    start_editing(browser).await;
     browser.ask(&press("Meaning")).await;
     player::click(browser, "client 1").await;
     let value = "[data-actor='server 1'] .value[data-value='60']";
@@ -244,12 +244,12 @@ pub async fn moments(browser: &mut Browser) {
     let protocol = protocol.expect("it is there");
     let goal = "goal once_server_1_total_60\n    server(1).total = 60\n";
     assert!(protocol.contains(goal), "{protocol}");
-    leave(browser).await;
+    leave_watched_deck(browser).await;
 }
 
 /// Of two equal sentences in a story, the one that is clicked changes.
-pub async fn twice(browser: &mut Browser) {
-    let watched = deck();
+pub async fn edit_duplicate_sentence(browser: &mut Browser) {
+    let watched = watch_sample_deck();
     let scenes = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
     let story = "story = [{ say = \"Look.\", do = \"client 1\" }, { say = \"Look.\" }]\n";
     fs::write(watched.path("scenes.toml"), scenes + story).expect("it can be written");
@@ -258,7 +258,7 @@ pub async fn twice(browser: &mut Browser) {
         .wait_for("document.querySelectorAll('#told li').length === 2")
         .await;
 
-    begin(browser).await;
+    start_editing(browser).await;
     for beat in 1..=2 {
         browser.click("a[rel=next]").await;
         let is_told = format!(
@@ -274,11 +274,11 @@ pub async fn twice(browser: &mut Browser) {
         .await;
     let scenes = fs::read_to_string(watched.path("scenes.toml")).expect("it is there");
     assert!(scenes.contains("{ say = \"Look. Again.\" }]"), "{scenes}");
-    leave(browser).await;
+    leave_watched_deck(browser).await;
 }
 
 /// Every kind of text opens with a click, also on the cover.
-pub async fn blocks(browser: &mut Browser) {
+pub async fn open_block_texts(browser: &mut Browser) {
     let texts = [
         ("p", "Lecture 5<br><br>7 May"),
         ("p", "A<br><br>Two paragraphs"),
@@ -293,7 +293,7 @@ pub async fn blocks(browser: &mut Browser) {
     }
     let watched = Watched::of(&[("deck.toml", "title = \"Deck\"\n"), ("slides.tsv", &table)]);
     browser.open(&watched.address("index.html")).await;
-    begin(browser).await;
+    start_editing(browser).await;
 
     for (nth, (tag, text)) in texts.iter().enumerate() {
         if nth > 0 {
@@ -308,14 +308,14 @@ pub async fn blocks(browser: &mut Browser) {
         let typed = browser.ask(&format!("{field}.value")).await;
         assert_eq!(typed, text.replace("<br>", "\n"));
     }
-    leave(browser).await;
+    leave_watched_deck(browser).await;
 }
 
 /// A photo of several megabytes is added, and one beyond the limit gets a message.
-pub async fn photos(browser: &mut Browser) {
-    let watched = deck();
+pub async fn add_large_image(browser: &mut Browser) {
+    let watched = watch_sample_deck();
     browser.open(&watched.address("index.html")).await;
-    begin(browser).await;
+    start_editing(browser).await;
     let drop = |megabytes: usize| {
         format!(
             "(() => {{
@@ -337,12 +337,12 @@ pub async fn photos(browser: &mut Browser) {
     browser.wait_for("!!document.querySelector('img')").await;
     let photo = fs::read(watched.path("photo.svg")).expect("it is there");
     assert!(photo.len() > 3 << 20);
-    leave(browser).await;
+    leave_watched_deck(browser).await;
 }
 
 /// A protocol with an error stays a draft through a reload, until it is discarded.
 pub async fn protocol_draft(browser: &mut Browser) {
-    let watched = deck();
+    let watched = watch_sample_deck();
     let path = watched.path("protocols/single.protocol");
     let saved = fs::read(&path).expect("it is there");
     let editor = "document.querySelector('#code .listing + div')?.shadowRoot";
@@ -353,7 +353,7 @@ pub async fn protocol_draft(browser: &mut Browser) {
     };
 
     browser.open(&watched.address("index.html")).await;
-    begin(browser).await;
+    start_editing(browser).await;
     let request = json!({
         "do": "save_file", "file": "protocols/single.protocol",
         "before": String::from_utf8_lossy(&saved), "text": "nonsense",
@@ -377,5 +377,5 @@ pub async fn protocol_draft(browser: &mut Browser) {
     browser.wait_for(&format!("!!{first_line}")).await;
     assert_ne!(browser.ask(&first_line).await, "nonsense");
     assert_eq!(fs::read(&path).ok(), Some(saved));
-    leave(browser).await;
+    leave_watched_deck(browser).await;
 }
