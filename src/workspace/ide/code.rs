@@ -139,7 +139,7 @@ fn answer_query(deck: &Inputs, file: &str, query: CodeQuery) -> CodeResponse {
     match query {
         CodeQuery::Highlights => CodeResponse::Highlights(code_highlights(&source, &offsets)),
         CodeQuery::Completions(offset) => {
-            let completions = completions_at(&deck, file, offsets.to_bytes(offset)).into_iter();
+            let completions = completions_at(deck, file, offsets.to_bytes(offset)).into_iter();
             let completions = completions.map(|completion| code_completion(completion, &offsets));
             CodeResponse::Completions(completions.collect())
         }
