@@ -1,127 +1,92 @@
-//! Checks the rules for our source code: layers, sizes, and which modules may do input and output.
+//! Checks the rules for our source code that Cargo and Clippy cannot: layers within a package,
+//! import cycles, and which modules may do input and output.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// Each module of `src/lib.rs` and its layer. Modules may use lower layers.
-const FLOORS: [(&str, u8); 19] = [
-    ("cli", 9),
-    ("studio", 9),
-    ("workspace", 8),
-    ("site", 7),
-    ("archive", 7),
-    ("page", 6),
-    ("tla", 6),
-    ("trace", 6),
-    ("draw", 5),
-    ("verify", 5),
-    ("scene", 4),
-    ("deck", 3),
-    ("checker", 3),
-    ("story", 3),
-    ("simulation", 2),
-    ("words", 2),
-    ("protocol", 1),
-    ("table", 1),
-    ("diagnostic", 0),
-];
-
-/// The modules that are packages of their own. Cargo makes sure that none uses what is above it.
-const PACKAGES: [&str; 9] = [
-    "checker",
-    "diagnostic",
-    "protocol",
-    "simulation",
-    "story",
-    "studio",
-    "table",
-    "tla",
-    "words",
+/// The modules of the root package. Each may use the layers before its own, and `crates/`.
+const LAYERS: [&[&str]; 8] = [
+    &["deck"],
+    &["scene"],
+    &["draw", "verify"],
+    &["page", "trace"],
+    &["archive", "site"],
+    &["workspace"],
+    &["studio"],
+    &["cli"],
 ];
 
 #[test]
-fn a_module_uses_lower_floors_and_its_own_folder_only() {
-    for (path, text) in sources() {
-        let Some(module) = module(&path) else {
+fn modules_import_only_from_lower_layers() {
+    for (path, text) in files(&["src"], "rs") {
+        let Some(module) = top_module(&path) else {
             continue;
         };
+        let own_layer = layer(&module).unwrap_or_else(|| panic!("`{module}` has no layer"));
+        let path = path.display();
+        assert!(!text.contains("super::super"), "{path} hides an import");
+
+        for import in imports(&text) {
+            let used = import.split("::").next().unwrap_or_default();
+            // What has no layer is a package in `crates/`.
+            let is_lower = layer(used).is_none_or(|layer| layer < own_layer);
+            assert!(used == module || is_lower, "{path} uses {used}");
+        }
+    }
+}
+
+/// A file may use the `mod.rs` of the folders around it, which hold what their files share.
+#[test]
+fn imports_form_no_cycle() {
+    let packages = fs::read_dir(root().join("crates")).expect("the folder is there");
+    let packages = packages.map(|entry| entry.expect("it can be listed").path());
+    for package in packages.chain([root()]) {
+        let mut graph = import_graph(&package.join("src"));
+
+        // A module that imports none of the remaining ones is not on a cycle.
+        loop {
+            let remaining: BTreeSet<String> = graph.keys().cloned().collect();
+            graph.retain(|_, used| !used.is_disjoint(&remaining));
+            if graph.len() == remaining.len() {
+                break;
+            }
+        }
         assert!(
-            !text.contains("super::super"),
-            "{} reaches above its folder",
-            path.display()
+            graph.is_empty(),
+            "in {}, these modules are on a cycle or lead to one: {graph:#?}",
+            package.display()
         );
-        if PACKAGES.contains(&module.as_str()) {
-            continue;
-        }
-
-        for (at, _) in text.match_indices("crate::") {
-            let used: String = text[at + 7..]
-                .chars()
-                .take_while(|c| c.is_ascii_lowercase() || *c == '_')
-                .collect();
-            let is_own = used == module;
-            assert!(
-                is_own || floor(&used) < floor(&module),
-                "{} uses {used}",
-                path.display()
-            );
-        }
     }
 }
 
-/// A file may use its folder's `mod.rs`, which is there for what the files have in common.
-#[test]
-fn no_two_files_depend_on_each_other() {
-    let src = root().join("src");
-    let mut files: BTreeMap<String, BTreeSet<String>> = sources()
-        .iter()
-        .filter_map(|(path, text)| {
-            let name = path
-                .strip_prefix(&src)
-                .ok()?
-                .with_extension("")
-                .display()
-                .to_string();
-            // In a package of its own, a module is the crate.
-            let package = module(path).filter(|it| PACKAGES.contains(&it.as_str()));
-            let text = match package {
-                Some(package) => text.replace("crate::", &format!("crate::{package}::")),
-                None => text.clone(),
-            };
-            Some((name.replace('/', "::"), paths(&text)))
-        })
-        .collect();
-    let names: Vec<String> = files.keys().cloned().collect();
-    for uses in files.values_mut() {
-        let is_inside = |used: &String, name: &String| {
-            used == name
-                || used
-                    .strip_prefix(name.as_str())
-                    .is_some_and(|it| it.starts_with("::"))
-        };
-        let all = uses
+/// Maps each module of a package to the other modules that it imports, except its ancestors.
+fn import_graph(src: &Path) -> BTreeMap<String, BTreeSet<String>> {
+    let mut modules = BTreeMap::new();
+    for (path, text) in files(&[src.to_str().expect("it is text")], "rs") {
+        let path = path.strip_prefix(src).expect("it is inside");
+        let name = path.with_extension("").display().to_string();
+        let name = name.replace(['/', '\\'], "::");
+        modules.insert(name.trim_end_matches("::mod").to_string(), imports(&text));
+    }
+
+    let is_within =
+        |path: &str, module: &str| format!("{path}::").starts_with(&format!("{module}::"));
+    let mut graph = BTreeMap::new();
+    for (name, imports) in &modules {
+        // The names are sorted, so the last match is the innermost module.
+        let used = imports
             .iter()
-            .filter_map(|used| names.iter().find(|name| is_inside(used, name)));
-        *uses = all.cloned().collect();
+            .filter_map(|path| modules.keys().rfind(|module| is_within(path, module)))
+            .filter(|module| !is_within(name, module));
+        graph.insert(name.clone(), used.cloned().collect());
     }
-    // Whatever uses no file that is left cannot be part of a circle.
-    loop {
-        let left: BTreeSet<String> = files.keys().cloned().collect();
-        files.retain(|name, uses| uses.iter().any(|used| used != name && left.contains(used)));
-        if files.len() == left.len() {
-            break;
-        }
-    }
-    assert!(
-        files.is_empty(),
-        "these files, or files that they use, form a circle: {files:#?}"
-    );
+    graph
 }
 
-/// Everything of the crate that the code of a file names, with all items of `{…}`.
-fn paths(text: &str) -> BTreeSet<String> {
+/// The paths after `crate::` in a file without its tests, with `{…}` expanded.
+fn imports(text: &str) -> BTreeSet<String> {
     let code = text
         .split("#[cfg(test)]")
         .next()
@@ -155,28 +120,14 @@ fn paths(text: &str) -> BTreeSet<String> {
     all
 }
 
-#[test]
-fn every_module_of_the_crate_has_a_floor() {
-    let lib = fs::read_to_string(root().join("src/lib.rs")).expect("it is there");
-    let mut modules: Vec<&str> = lib
-        .lines()
-        .filter_map(|line| line.strip_prefix("pub mod ")?.strip_suffix(';'))
-        .chain(PACKAGES)
-        .collect();
-    modules.sort_unstable();
-    let mut floors: Vec<&str> = FLOORS.iter().map(|(module, _)| *module).collect();
-    floors.sort_unstable();
-    assert_eq!(modules, floors);
-}
-
 /// Otherwise the command and its tests would each compile whatever uses such a package.
 #[test]
-fn tests_turn_on_no_features_that_the_command_does_not() {
-    let features = |edges: &str| -> BTreeSet<String> {
+fn cargo_run_and_cargo_test_use_the_same_features() {
+    let features = |arguments: &[&str]| -> BTreeSet<String> {
         let tree = Command::new(env!("CARGO"))
-            .args(["tree", "--workspace", "--offline", "--locked", "--quiet"])
+            .args(["tree", "--offline", "--locked", "--quiet"])
             .args(["--prefix=none", "--format={p} [{f}]"])
-            .arg(format!("--edges={edges}"))
+            .args(arguments)
             .current_dir(root())
             .output()
             .expect("cargo starts");
@@ -191,20 +142,20 @@ fn tests_turn_on_no_features_that_the_command_does_not() {
             .collect()
     };
 
-    let in_tests = features("normal,build,dev");
-    let missing: Vec<String> = features("normal,build")
+    let in_tests = features(&["--workspace", "--edges=normal,build,dev"]);
+    let missing: Vec<String> = features(&["--edges=normal,build"])
         .difference(&in_tests)
         .cloned()
         .collect();
     assert!(
         missing.is_empty(),
-        "tests turn on more features of these; add them to Cargo.toml: {missing:#?}"
+        "tests turn on more features of these; add them to tests/Cargo.toml: {missing:#?}"
     );
 }
 
 #[test]
-fn only_the_command_line_touches_the_world() {
-    let world = [
+fn only_the_command_line_does_input_and_output() {
+    let forbidden = [
         "std::fs",
         "std::net",
         "std::env",
@@ -215,68 +166,45 @@ fn only_the_command_line_touches_the_world() {
         "std::io::std",
     ];
     for (path, text) in sources() {
-        if module(&path).is_none_or(|module| module == "cli") {
+        if path.starts_with(root().join("src/cli")) || path.ends_with("src/main.rs") {
             continue;
         }
-        for touch in world {
-            assert!(!text.contains(touch), "{} touches {touch}", path.display());
+        for name in forbidden {
+            assert!(!text.contains(name), "{} uses {name}", path.display());
         }
     }
 }
 
-/// The maximum number of lines with code in a function.
-const LINES_MAX: usize = 60;
-
+/// rustfmt leaves long comments and strings alone.
 #[test]
-fn functions_and_lines_stay_short() {
+fn files_have_a_summary_and_short_lines() {
     for (path, text) in sources() {
         let path = path.display();
-        let code = text.split("#[cfg(test)]").next().unwrap_or_default();
         assert!(text.starts_with("//! "), "{path} does not say what it is");
-        let mut open = None;
-        let mut lines = 0;
+
+        let code = text.split("#[cfg(test)]\nmod ").next().unwrap_or_default();
         for (number, line) in (1..).zip(code.lines()) {
             let is_table = line.trim_start().starts_with("(\"") || line.contains("include_str!");
             assert!(
                 line.chars().count() <= 100 || is_table,
                 "{path}:{number} is too long"
             );
-            let words = line.trim_start();
-            let opens = ["fn ", "pub fn ", "pub(super) fn ", "pub(crate) fn "];
-            if opens.iter().any(|open| words.starts_with(open)) {
-                let indent = &line[..line.len() - words.len()];
-                open = Some((number, format!("{indent}}}")));
-                lines = 0;
-            }
-            // A function may have as many blank lines and comments as it needs.
-            let is_code = words.contains(char::is_alphanumeric) && !words.starts_with("//");
-            lines += usize::from(is_code);
-            if let Some((start, _)) = open.take_if(|(_, end)| line == end) {
-                assert!(lines <= LINES_MAX, "{path}:{start} is a long function");
-            }
         }
     }
 }
 
 #[test]
-fn the_tour_of_the_architecture_knows_every_folder() {
+fn the_architecture_map_names_every_folder() {
     let page = fs::read_to_string(root().join("docs/architecture.md")).expect("it is there");
-    let tour = page.split("## Folders").nth(1).expect("there is a tour");
-    for entry in fs::read_dir(root()).expect("the folder is there") {
-        let entry = entry.expect("it can be listed");
-        let name = entry.file_name().to_string_lossy().into_owned();
-        if entry.path().is_dir() && !name.starts_with('.') && name != "target" {
-            assert!(
-                tour.contains(&format!("\n{name}/  ")),
-                "the tour leaves out {name}/"
-            );
+    for (parent, indent) in [("", ""), ("src", "  "), ("crates", "  ")] {
+        for entry in fs::read_dir(root().join(parent)).expect("the folder is there") {
+            let entry = entry.expect("it can be listed");
+            let name = entry.file_name().to_string_lossy().into_owned();
+            if entry.path().is_dir() && !name.starts_with('.') && name != "target" {
+                let is_named = page.contains(&format!("\n{indent}{name}/ "));
+                assert!(is_named, "the map leaves out {parent}/{name}");
+            }
         }
-    }
-    for (module, _) in FLOORS {
-        assert!(
-            tour.contains(&format!("\n  {module}/  ")),
-            "the tour leaves out src/{module}/"
-        );
     }
 }
 
@@ -308,16 +236,7 @@ fn a_lesson_is_a_folder_with_the_files_of_a_deck() {
 }
 
 #[test]
-fn names_say_what_things_are() {
-    for (path, _) in sources() {
-        for word in ["util", "helper", "common", "manager", "misc"] {
-            assert!(!path.to_string_lossy().contains(word), "{}", path.display());
-        }
-    }
-}
-
-#[test]
-fn modules_of_scripts_say_what_they_are_and_stay_short() {
+fn scripts_have_a_summary_and_short_lines_and_functions() {
     let mut scripts = files(&["src", "web"], "js");
     scripts.retain(|(path, _)| !path.to_string_lossy().contains("/bundles/"));
     assert!(scripts.len() > 30, "the modules are somewhere else");
@@ -394,31 +313,25 @@ fn long_functions_in_scripts_are_found() {
     assert_eq!(long_blocks(&in_steps), [""; 0]);
 }
 
-fn floor(module: &str) -> u8 {
-    let known = FLOORS.iter().find(|(name, _)| *name == module);
-    known.unwrap_or_else(|| panic!("`{module}` has no floor")).1
+fn layer(module: &str) -> Option<usize> {
+    LAYERS.iter().position(|layer| layer.contains(&module))
 }
 
-/// The module of the crate that a file belongs to; none for `lib.rs` and `main.rs`.
-fn module(path: &Path) -> Option<String> {
-    let inside = path.strip_prefix(root().join("src")).ok()?;
-    let first = inside
-        .components()
-        .next()?
-        .as_os_str()
-        .to_string_lossy()
-        .into_owned();
+/// The folder in `src/` that a file is in; none for `lib.rs` and `main.rs`.
+fn top_module(path: &Path) -> Option<String> {
+    let first = path.strip_prefix(root().join("src")).ok()?.iter().next()?;
+    let first = first.to_string_lossy().into_owned();
     (!first.ends_with(".rs")).then_some(first)
 }
 
 fn sources() -> Vec<(PathBuf, String)> {
-    let files = files(&["src"], "rs");
+    let files = files(&["src", "crates"], "rs");
     assert!(files.len() > 20, "the sources are somewhere else");
     files
 }
 
-/// The files in these folders and their subfolders that have this ending.
-fn files(folders: &[&str], ending: &str) -> Vec<(PathBuf, String)> {
+/// The files in these folders and their subfolders that have this extension.
+fn files(folders: &[&str], extension: &str) -> Vec<(PathBuf, String)> {
     let mut files = Vec::new();
     let mut folders: Vec<PathBuf> = folders.iter().map(|folder| root().join(folder)).collect();
     while let Some(folder) = folders.pop() {
@@ -426,7 +339,7 @@ fn files(folders: &[&str], ending: &str) -> Vec<(PathBuf, String)> {
             let path = entry.expect("it can be listed").path();
             if path.is_dir() {
                 folders.extend((!path.ends_with("node_modules")).then_some(path));
-            } else if path.extension().is_some_and(|it| it == ending) {
+            } else if path.extension().is_some_and(|it| it == extension) {
                 let text = fs::read_to_string(&path).expect("sources are text");
                 files.push((path, text));
             }
