@@ -270,10 +270,10 @@ pub fn filled(text: &str, parts: &[(&str, &str)]) -> String {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('{') {
-        out.push_str(before);
         let Some((hole, after)) = after.split_once('}') else {
             break;
         };
+        out.push_str(before);
 
         let part = parts.iter().find(|(name, _)| *name == hole);
         out.push_str(part.map_or("", |(_, part)| part));
@@ -439,7 +439,12 @@ pub fn capitalized(sentences: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::is_right_to_left;
+    use super::{filled, is_right_to_left};
+
+    #[test]
+    fn an_unclosed_brace_stays_as_it_is() {
+        assert_eq!(filled("{n} a {b", &[("n", "1")]), "1 a {b");
+    }
 
     #[test]
     fn the_script_of_a_language_decides_its_direction() {
