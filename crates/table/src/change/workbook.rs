@@ -305,12 +305,11 @@ impl<'b> Book<'b> {
 
     /// Returns whether another sheet seems to refer to this one, as `Name!A1` or `'Name'!A1`.
     fn is_calculated_with(&mut self) -> bool {
-        let name = escaped(&self.name);
         let mut sheets = self.package.sheets().unwrap_or_default();
         sheets.retain(|(_, path)| *path != self.path);
         sheets.iter().any(|(_, path)| {
             let text = self.package.text(path).unwrap_or_default();
-            text.contains(&format!("{name}!")) || text.contains(&format!("{name}'!"))
+            refers_to_sheet(&text, &self.name)
         })
     }
 
@@ -571,6 +570,17 @@ impl<'a, 'i> SheetText<'a, 'i> {
     }
 }
 
+/// Returns whether `xml` contains a reference to the sheet `name`.
+fn refers_to_sheet(xml: &str, name: &str) -> bool {
+    // LibreOffice escapes quotation marks in XML, and Excel does not.
+    let unescape_quotes = |xml: &str| xml.replace("&apos;", "'").replace("&quot;", "\"");
+    let (xml, name) = (unescape_quotes(xml), unescape_quotes(&escaped(name)));
+
+    // A formula doubles the apostrophes in a quoted name.
+    let quoted = name.replace('\'', "''");
+    xml.contains(&format!("{name}!")) || xml.contains(&format!("{quoted}'!"))
+}
+
 #[cfg(test)]
 mod tests {
     use crate::change::tests::{
@@ -761,6 +771,14 @@ mod tests {
 
         let table = after(&file, &rename("hidden", "shown"), "xl/tables/one.xml");
         assert!(table.contains("'shown'"), "{table}");
+    }
+
+    #[test]
+    fn references_to_a_sheet_with_an_apostrophe_are_found() {
+        for formula in ["'Ann''s'!A1", "&apos;Ann&apos;&apos;s&apos;!A1"] {
+            assert!(super::refers_to_sheet(formula, "Ann's"), "{formula}");
+            assert!(!super::refers_to_sheet(formula, "Bob's"), "{formula}");
+        }
     }
 
     #[test]
