@@ -42,15 +42,15 @@ fn a_search_tries_every_beginning() {
 /// With two actors and two initial values, the states are those of the four combinations together.
 #[test]
 fn a_search_adds_up_the_runs_for_each_beginning() {
-    let text = |first: &str| {
+    let text = |initial_value: &str| {
         format!(
-            "role node\n    own = {first}\n    heard = none\n\n    action tell by hand\n        \
+            "role node\n    own = {initial_value}\n    heard = none\n\n    action tell by hand\n        \
              when heard = none\n        heard = own\n        send told(own) to others\n\n    \
              on told(n) from p\n        heard = n\n\nnever changes node.own\n"
         )
     };
-    let states = |first| {
-        let report = explore(&read(&text(first)), &[2], LOSSES, false);
+    let states = |initial_value| {
+        let report = explore(&read(&text(initial_value)), &[2], LOSSES, false);
         assert!(
             report.complete && report.broken.is_none(),
             "{:?}",
@@ -66,10 +66,10 @@ fn a_search_adds_up_the_runs_for_each_beginning() {
     );
 }
 
-fn scene(more: &str) -> Play {
+fn scene(extra_toml: &str) -> Play {
     let scene = format!(
         "[scene.a]\nprotocol = \"beginnings\"\ncast = {{ coordinator = 1, participant = 3 }}\n\
-         drive = \"auto\"\n{more}"
+         drive = \"auto\"\n{extra_toml}"
     );
     let mut scenes = foretold::read("en", &[("beginnings", BEGINNINGS.into())], scene.as_bytes());
     scenes
@@ -79,14 +79,14 @@ fn scene(more: &str) -> Play {
 }
 
 /// Plays the run that a link describes, and returns each participant's final value of a register.
-fn held(play: &Play, register: usize, run: &str) -> String {
+fn held(play: &Play, register_index: usize, run: &str) -> String {
     let (seed, clicks) = link::read(run).expect("it is a run");
     let run = self::play(play.stage(seed), &clicks, Until::Rest).expect("it can be played");
-    let held = (1..=3u8).map(ActorId).map(|actor| {
+    let values = (1..=3u8).map(ActorId).map(|actor| {
         let registers = &run.world.actors[usize::from(actor.0)].registers;
-        show::value(&play.program, &play.cluster, &registers[register])
+        show::value(&play.program, &play.cluster, &registers[register_index])
     });
-    held.collect::<Vec<_>>().join(" ")
+    values.collect::<Vec<_>>().join(" ")
 }
 
 /// Seed 0 starts with the values that the picture shows.
@@ -119,12 +119,12 @@ fn scenes_and_stories_say_how_actors_begin() {
         assert!(held(&play, 0, &format!("{seed}/")).starts_with("yes no"));
         assert!(held(&play, 0, &format!("{seed}/1d1-3-1")).starts_with("yes no"));
     }
-    let told = scene(
+    let with_story = scene(
         "story = [\n{ say = \"One votes no.\", do = \"participant 2: vote no\" },\n\
          { say = \"They abort.\", do = \"coordinator 1\", \
          until = \"all p in participants: p.decision = abort\" }]\n",
     );
-    let read = proof::read(&told);
+    let read = proof::read(&with_story);
     assert!(read.contains("- Participant 2: vote no."), "{read}");
     let draft = proof::draft(&scene(
         "demo = [\"participant 2: vote no\", \"coordinator 1\"]\n",

@@ -31,7 +31,7 @@ const NAMES: &str = "[role.buyer]\nname = \"Käufer\"\nplural = \"Käufer\"\n\
                      [role.seller]\nname = \"Alice\"\n";
 
 /// Returns a deck with two buyers and one seller. `role_settings` is appended to its `deck.toml`.
-fn shop(protocol: &str, names: &str) -> Inputs {
+fn shop(protocol: &str, role_settings: &str) -> Inputs {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tA\tB\t1\t1\t1\t0\n");
     let scenes = "[scene.shop]\nslides = [0]\nprotocol = \"shop\"\ndrive = \"auto\"\n\
                   cast = { buyer = 2, seller = 1 }\nfaults = [\"kill\"]\nendings = \"paid\"\n\
@@ -39,7 +39,7 @@ fn shop(protocol: &str, names: &str) -> Inputs {
                   [scene.still]\nslides = [1]\ncast = { buyer = 2, seller = 1 }\n\
                   dead = [\"buyer 2\"]\nlit = [\"buyer\"]\n";
     let mut deck = inputs(table.as_bytes(), scenes);
-    let settings = format!("title = \"A deck\"\n{names}");
+    let settings = format!("title = \"A deck\"\n{role_settings}");
     deck.content
         .files
         .insert("deck.toml".to_string(), settings.into_bytes());
@@ -60,15 +60,15 @@ fn read(page: &str) -> String {
         (" data-", "\""),
         (" class=\"", "\""),
     ] {
-        while let Some(from) = rest.find(open) {
+        while let Some(start) = rest.find(open) {
             // For an attribute, skip the opening quote so that it is not taken for the closing one.
-            let value = if close == "\"" {
-                rest[from..].find('"').expect("a value") + 1
+            let value_offset = if close == "\"" {
+                rest[start..].find('"').expect("a value") + 1
             } else {
                 0
             };
-            let end = rest[from + value..].find(close).expect("it ends");
-            rest.replace_range(from..from + value + end + close.len(), "");
+            let end = rest[start + value_offset..].find(close).expect("it ends");
+            rest.replace_range(start..start + value_offset + end + close.len(), "");
         }
     }
     rest
@@ -110,7 +110,7 @@ fn readers_see_the_names_of_the_deck_and_authors_write_those_of_the_protocol() {
 /// Search results are cached, and only an outcome that mentions an actor depends on display names.
 #[test]
 fn a_name_changes_what_was_kept_only_if_it_is_a_part_of_it() {
-    let again = |protocol: &str, names: &str, checks: &str| {
+    let rebuild = |protocol: &str, names: &str, checks: &str| {
         let deck = Inputs {
             checks: checks.to_string(),
             ..shop(protocol, names)
@@ -119,17 +119,20 @@ fn a_name_changes_what_was_kept_only_if_it_is_a_part_of_it() {
         (page(&site, "index.html"), site.checks)
     };
     let renamed = NAMES.replace("Alice", "Alicia");
-    let (_, kept) = again(SHOP, NAMES, "");
-    assert_eq!(again(SHOP, &renamed, &kept), again(SHOP, &renamed, ""));
+    let (_, cached) = rebuild(SHOP, NAMES, "");
+    assert_eq!(
+        rebuild(SHOP, &renamed, &cached),
+        rebuild(SHOP, &renamed, "")
+    );
     let counted = SHOP.replace("paid = s\n", "paid = 1\n");
-    let (_, kept) = again(&counted, "", "");
-    assert_eq!(again(&counted, NAMES, "").1, kept);
+    let (_, cached) = rebuild(&counted, "", "");
+    assert_eq!(rebuild(&counted, NAMES, "").1, cached);
 }
 
 #[test]
 fn two_roles_of_a_picture_have_different_names() {
     let names = NAMES.replace("Alice", "Käufer");
     let (site, messages) = build(&shop(SHOP, &names));
-    let told = "readers see the name `Käufer` for `seller` and for `buyer`";
-    assert!(site.is_none() && messages.contains(told), "{messages}");
+    let expected = "readers see the name `Käufer` for `seller` and for `buyer`";
+    assert!(site.is_none() && messages.contains(expected), "{messages}");
 }

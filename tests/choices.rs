@@ -115,8 +115,8 @@ fn interchangeable_actors_stay_so_where_one_is_chosen() {
     assert_eq!(found(&plain).0.len(), 2, "both goals are reached");
 }
 
-fn scene(more: &str) -> Play {
-    let scene = format!("[scene.a]\nprotocol = \"choices\"\ncast = {{ node = 3 }}\n{more}");
+fn scene(extra_toml: &str) -> Play {
+    let scene = format!("[scene.a]\nprotocol = \"choices\"\ncast = {{ node = 3 }}\n{extra_toml}");
     let mut scenes = foretold::read("en", &[("choices", CHOICES.into())], scene.as_bytes());
     scenes
         .remove("a")
@@ -174,11 +174,11 @@ fn a_story_says_what_is_chosen() {
     let story = "[\n{ say = \"Yes.\", do = \"node 1: cast yes\" },\n\
         { say = \"Two.\", do = \"node 1: propose 2\", until = \"node 1: propose 2\" },\n\
         { say = \"Help.\", do = \"node 1: help node 3\", until = \"node 3 gets job\" },\n]\n";
-    let told = scene(&format!("story = {story}"));
+    let with_story = scene(&format!("story = {story}"));
     assert!(
-        proof::read(&told).contains("- Node 1 helps node 3."),
+        proof::read(&with_story).contains("- Node 1 helps node 3."),
         "{}",
-        proof::read(&told)
+        proof::read(&with_story)
     );
     let demo = "[\"node 1: cast yes\", \"node 1: propose 2\", \"node 1: help node 3\"]";
     let draft = proof::draft(&scene(&format!("demo = {demo}\n")));
@@ -187,7 +187,7 @@ fn a_story_says_what_is_chosen() {
 
 #[test]
 fn a_click_that_cannot_be_chosen_lists_those_that_can() {
-    for (click, told) in [
+    for (click, expected) in [
         ("node 1: cast", "`node 1: cast yes`, `node 1: cast no`"),
         (
             "node 1: cast perhaps",
@@ -209,6 +209,6 @@ fn a_click_that_cannot_be_chosen_lists_those_that_can() {
             .files
             .insert("protocols/choices.protocol".into(), text.into_bytes());
         let (_, messages) = crate::deck::build(&deck);
-        assert!(messages.contains(told), "{click}: {messages}");
+        assert!(messages.contains(expected), "{click}: {messages}");
     }
 }

@@ -105,12 +105,12 @@ fn examples_have_the_colours_of_slides() {
         .map(|line| {
             let source = Source::new("", line);
             // The editor's test is JavaScript, which measures strings in UTF-16 code units.
-            let units = |at: usize| line[..at].encode_utf16().count();
+            let utf16_offset = |offset: usize| line[..offset].encode_utf16().count();
             let parts = colours(&source, 0..line.len(), |_| false).into_iter();
             let parts = parts.map(|(part, colour)| {
                 json!([
-                    units(part.start),
-                    units(part.end),
+                    utf16_offset(part.start),
+                    utf16_offset(part.end),
                     format!("{colour:?}").to_lowercase()
                 ])
             });

@@ -391,8 +391,10 @@ fn an_archive_is_the_same_for_the_same_deck() {
     assert!(fs::read(folder.path().join("a-deck.zip")).is_ok_and(|bytes| bytes == one));
 }
 
-pub fn holds(bytes: &[u8], part: &[u8]) -> bool {
-    bytes.windows(part.len()).any(|window| window == part)
+pub fn holds(haystack: &[u8], needle: &[u8]) -> bool {
+    haystack
+        .windows(needle.len())
+        .any(|window| window == needle)
 }
 
 /// Returns the shapes without a literal `fill`, which a program without CSS, such as PowerPoint,
@@ -536,12 +538,12 @@ fn every_browser_makes_a_document() {
     let home = tempfile::Builder::new().prefix("home").tempdir();
     let home = home.expect("a folder for a test can be made");
     let program = home.path().join("browser");
-    for (what, does) in BROWSERS {
+    for (quirk, behaviour) in BROWSERS {
         let write = "printf '%%PDF-1.4\\n%%%%EOF\\n' > \"$file\"";
-        let does = does.replace("WRITE", write);
+        let behaviour = behaviour.replace("WRITE", write);
         let script = format!(
             "#!/bin/sh\nfor one; do\n\
-             case $one in --print-to-pdf=*) file=${{one#*=}};; esac\ndone\n{does}\n"
+             case $one in --print-to-pdf=*) file=${{one#*=}};; esac\ndone\n{behaviour}\n"
         );
         fs::write(&program, script).expect("it can be written");
         fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).expect("it is ours");
@@ -552,12 +554,21 @@ fn every_browser_makes_a_document() {
             .env("HOME", home.path())
             .output()
             .expect("synod starts");
-        assert_eq!(output.status.code(), Some(0), "{what}: {}", said(&output).1);
+        assert_eq!(
+            output.status.code(),
+            Some(0),
+            "{quirk}: {}",
+            said(&output).1
+        );
         let document = fs::read(folder.path().join("deck.pdf")).expect("it was written");
-        assert!(document.starts_with(b"%PDF-1.4\n%%EOF\n"), "{what}");
+        assert!(document.starts_with(b"%PDF-1.4\n%%EOF\n"), "{quirk}");
 
         // No temporary files remain, either beside the PDF or in the home folder.
         let names = |folder: &Path| fs::read_dir(folder).expect("it is there").count();
-        assert_eq!((names(folder.path()), names(home.path())), (2, 1), "{what}");
+        assert_eq!(
+            (names(folder.path()), names(home.path())),
+            (2, 1),
+            "{quirk}"
+        );
     }
 }

@@ -22,33 +22,33 @@ fn the_page_plays_what_rust_plays() {
         faults.len() > sized(2, 5),
         "too few kinds of faults: {faults:?}"
     );
-    let said = compare("en", &lines);
-    assert!(said.starts_with(&format!("{runs} runs, ")), "{said}");
+    let summary = compare("en", &lines);
+    assert!(summary.starts_with(&format!("{runs} runs, ")), "{summary}");
     // Make sure that enough different verdicts have been compared: violated claims and step
     // invariants, and reached goals.
-    let verdicts = said.trim().rsplit_once(", ").expect("it counts").1;
+    let verdicts = summary.trim().rsplit_once(", ").expect("it counts").1;
     let verdicts: u32 = verdicts
         .trim_end_matches(" verdicts")
         .parse()
         .expect("it counts");
-    assert!(verdicts > sized(1, 15), "{said}");
+    assert!(verdicts > sized(1, 15), "{summary}");
 }
 
 #[test]
 fn pages_in_other_languages_say_what_rust_says() {
     for language in ["de", "es", "fr"] {
         let (lines, runs) = lines_in(language);
-        let said = compare(language, &lines);
+        let summary = compare(language, &lines);
         assert!(
-            runs > sized(10, 100) && said.starts_with(&format!("{runs} runs, ")),
-            "{language}: {said}"
+            runs > sized(10, 100) && summary.starts_with(&format!("{runs} runs, ")),
+            "{language}: {summary}"
         );
     }
 }
 
 /// Replays reference runs in Node with the interface texts of a language, and returns the report of
 /// `tests/player/compare.mjs`.
-fn compare(language: &str, lines: &str) -> String {
+fn compare(language: &str, reference_lines: &str) -> String {
     let words = serde_json::to_string(&words(language).all()).expect("words are JSON");
     let mut node = Command::new("node")
         .arg(concat!(env!("SYNOD_ROOT"), "/tests/player/contract.mjs"))
@@ -58,9 +58,9 @@ fn compare(language: &str, lines: &str) -> String {
         .spawn()
         .expect("there is no node; `tests/run` installs it");
     let mut input = node.stdin.take().expect("it is piped");
-    let lines = lines.to_string();
+    let reference_lines = reference_lines.to_string();
     // Writing from another thread avoids a deadlock if both pipes fill up.
-    let writing = std::thread::spawn(move || input.write_all(lines.as_bytes()));
+    let writing = std::thread::spawn(move || input.write_all(reference_lines.as_bytes()));
     let output = node.wait_with_output().expect("it ends");
     let _ = writing.join().expect("writing does not panic");
     String::from_utf8_lossy(&output.stdout).into_owned()

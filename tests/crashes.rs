@@ -98,8 +98,8 @@ fn news_of_a_crash_waits_for_no_other_message() {
     };
     apply(Step::Act(ActorId(2)));
     for actor in [0, 1] {
-        let told = apply(Step::Actor(Fault::Kill, ActorId(actor))).sent;
-        assert_eq!(told.len(), 2);
+        let notifications = apply(Step::Actor(Fault::Kill, ActorId(actor))).sent;
+        assert_eq!(notifications.len(), 2);
     }
     let channels: Vec<_> = world
         .flying

@@ -29,28 +29,30 @@ fn a_thousand_builds_at_once_half_of_them_killed() {
     build_many(250);
 }
 
-fn build_many(builds: u32) {
+fn build_many(builds_per_thread: u32) {
     let folder = two_decks();
     std::thread::scope(|scope| {
-        for nth in 0..LOOPS {
+        for thread_index in 0..LOOPS {
             let folder = folder.path();
             scope.spawn(move || {
-                let mut chance = Stream::new([nth, 0, 0, 99]);
-                for _ in 0..builds {
-                    build(folder, &mut chance);
+                let mut rng = Stream::new([thread_index, 0, 0, 99]);
+                for _ in 0..builds_per_thread {
+                    build(folder, &mut rng);
                     assert_theirs(folder);
                 }
             });
         }
     });
     let dist = folder.path().join("dist");
-    for text in DECKS {
-        let output = synod(folder.path(), text).output().expect("synod starts");
+    for deck_name in DECKS {
+        let output = synod(folder.path(), deck_name)
+            .output()
+            .expect("synod starts");
         assert_eq!(
             (output.status.code(), said(&output).1.as_str()),
             (Some(0), "")
         );
-        let clean = folder.path().join(text).join("expected");
+        let clean = folder.path().join(deck_name).join("expected");
         let mut expected = names(&clean);
         expected.extend([".hidden", "images", "notes.txt"].map(str::to_string));
         expected.sort();
@@ -71,13 +73,13 @@ fn build_many(builds: u32) {
 
 /// Builds one of the two decks. Half of the builds are killed, most of them while they are writing
 /// files.
-fn build(folder: &Path, chance: &mut Stream) {
-    let text = DECKS[chance.below(2) as usize];
-    let mut child = synod(folder, text)
+fn build(folder: &Path, rng: &mut Stream) {
+    let deck_name = DECKS[rng.below(2) as usize];
+    let mut child = synod(folder, deck_name)
         .stderr(Stdio::piped())
         .spawn()
         .expect("synod starts");
-    let is_killed = chance.below(2) == 0;
+    let is_killed = rng.below(2) == 0;
     if is_killed {
         // A draft file shows that the build has started to write. The random delay after that
         // spreads the kills over the writing phase.
@@ -87,7 +89,7 @@ fn build(folder: &Path, chance: &mut Stream) {
         {
             sleep(Duration::from_micros(100));
         }
-        sleep(Duration::from_micros(u64::from(chance.below(4_000))));
+        sleep(Duration::from_micros(u64::from(rng.below(4_000))));
         child.kill().expect("it is ours");
     }
     let output = child.wait_with_output().expect("it is ours");
@@ -99,20 +101,20 @@ fn build(folder: &Path, chance: &mut Stream) {
 /// folder that contains the user's own files.
 fn two_decks() -> TempDir {
     let folder = TempDir::new().expect("a folder for a test can be made");
-    for (text, slides) in DECKS.into_iter().zip([SLIDES, SLIDES + 10]) {
-        let content = folder.path().join(text);
+    for (deck_name, slides) in DECKS.into_iter().zip([SLIDES, SLIDES + 10]) {
+        let content = folder.path().join(deck_name);
         fs::create_dir(&content).expect("it is new");
         fs::write(
             content.join("deck.toml"),
-            format!("title = \"The {text}\"\n"),
+            format!("title = \"The {deck_name}\"\n"),
         )
         .expect("written");
-        let row = |state| format!("{state}\tSlide\tThe {text} text.\t1\t1\t1\t0\n");
+        let row = |state| format!("{state}\tSlide\tThe {deck_name} text.\t1\t1\t1\t0\n");
         let table: String = (0..slides).map(row).collect();
         fs::write(content.join("slides.tsv"), format!("{HEADER}{table}")).expect("written");
         let built = command(
             folder.path(),
-            &["-q", "--content", text, "--out", "expected"],
+            &["-q", "--content", deck_name, "--out", "expected"],
         )
         .status();
         assert!(built.expect("synod starts").success());
@@ -125,8 +127,8 @@ fn two_decks() -> TempDir {
     folder
 }
 
-fn synod(folder: &Path, content: &str) -> std::process::Command {
-    command(folder, &["-q", "--content", content])
+fn synod(folder: &Path, content_folder: &str) -> std::process::Command {
+    command(folder, &["-q", "--content", content_folder])
 }
 
 fn assert_theirs(folder: &Path) {

@@ -8,11 +8,11 @@ use synod::verify::Searches;
 pub const HEADER: &str = "state:int\ttitle:string\tsubtitle:string\topacity:float\tprevenabled:int\tnextenabled:int\tresetenabled:int\n";
 
 /// Returns the inputs of a deck with this slide table, this `scenes.toml`, and a default title.
-pub fn inputs(slides: &[u8], scenes: &str) -> Inputs {
+pub fn inputs(slides_tsv: &[u8], scenes_toml: &str) -> Inputs {
     let mut files = BTreeMap::new();
     files.insert("deck.toml".to_string(), b"title = \"A deck\"\n".to_vec());
-    files.insert("slides.tsv".to_string(), slides.to_vec());
-    files.insert("scenes.toml".to_string(), scenes.as_bytes().to_vec());
+    files.insert("slides.tsv".to_string(), slides_tsv.to_vec());
+    files.insert("scenes.toml".to_string(), scenes_toml.as_bytes().to_vec());
     Inputs {
         content: Folder {
             name: "content".to_string(),
@@ -38,15 +38,15 @@ pub fn paxos() -> String {
 
 /// Builds a deck. Returns the site and the diagnostics as text without colours.
 pub fn build(inputs: &Inputs) -> (Option<Site>, String) {
-    let mut found = Diagnostics::new();
+    let mut diagnostics = Diagnostics::new();
     let site = site::build(
         inputs,
         &mut |_| std::ops::ControlFlow::Continue(()),
-        &mut found,
+        &mut diagnostics,
     );
     (
         site,
-        anstream::adapter::strip_str(&report::render(&found)).to_string(),
+        anstream::adapter::strip_str(&report::render(&diagnostics)).to_string(),
     )
 }
 

@@ -100,7 +100,7 @@ struct Compared {
 
 /// Returns the numbers of the protocols to compare.
 fn cases() -> Range<u32> {
-    let Ok(asked) = std::env::var("SYNOD_DIFFERENTIAL") else {
+    let Ok(setting) = std::env::var("SYNOD_DIFFERENTIAL") else {
         return 0..sized(200, 1_600);
     };
     let number = |text: &str| {
@@ -108,31 +108,31 @@ fn cases() -> Range<u32> {
             .parse()
             .expect("`SYNOD_DIFFERENTIAL` is N or N..M")
     };
-    match asked.split_once("..") {
+    match setting.split_once("..") {
         Some((from, to)) => number(from)..number(to),
-        None => 0..number(&asked),
+        None => 0..number(&setting),
     }
 }
 
 fn read(text: &str) -> Result<Program, String> {
-    let mut found = Diagnostics::new();
-    let source = Source::read("generated.protocol", text.as_bytes(), &mut found);
-    synod::protocol::read(&source).map_err(|found| report::render(&found))
+    let mut diagnostics = Diagnostics::new();
+    let source = Source::read("generated.protocol", text.as_bytes(), &mut diagnostics);
+    synod::protocol::read(&source).map_err(|diagnostics| report::render(&diagnostics))
 }
 
-fn search(question: &Question<'_>, states: usize, threads: usize) -> Finding {
+fn search(spec: &Question<'_>, states: usize, threads: usize) -> Finding {
     let bounds = Bounds {
         states,
         bytes: 1 << 30,
         endless: usize::MAX,
         threads,
     };
-    breadth::search(question, bounds, &mut |_, _| ControlFlow::Continue(()))
+    breadth::search(spec, bounds, &mut |_, _| ControlFlow::Continue(()))
 }
 
 /// Whether a search stopped early without finding a violation.
-fn is_open(report: &Finding) -> bool {
-    !report.complete && report.broken.is_none()
+fn is_open(finding: &Finding) -> bool {
+    !finding.complete && finding.broken.is_none()
 }
 
 /// Builds the search for a generated case, including its start state. Returns `None` if a step on
@@ -143,7 +143,7 @@ fn question<'a>(
     cluster: &'a Cluster,
 ) -> Option<Question<'a>> {
     let rules = Rules { program, cluster };
-    let mut question = Question {
+    let mut spec = Question {
         rules,
         start: World::first(rules).ok()?,
         drive: if case.auto { Drive::Auto } else { Drive::Step },
@@ -159,160 +159,153 @@ fn question<'a>(
         reduced: true,
     };
     for actor in &case.dead {
-        question
-            .start
+        spec.start
             .apply(rules, Step::Actor(Fault::Kill, ActorId(*actor)))
             .ok()?;
     }
     for actor in cluster.actors() {
-        let settled = take(&question, &question.start, &[], actor).ok()?;
-        question.start = settled.last().unwrap_or(question.start);
+        let settled = take(&spec, &spec.start, &[], actor).ok()?;
+        spec.start = settled.last().unwrap_or(spec.start);
     }
-    for drawn in &case.before {
-        let mut all = ways(&question, &question.start);
+    for choice in &case.before {
+        let mut all = ways(&spec, &spec.start);
         if !all.is_empty() {
-            let way = all.swap_remove(*drawn as usize % all.len()).ok()?;
-            question.start = way.last()?;
+            let way = all.swap_remove(*choice as usize % all.len()).ok()?;
+            spec.start = way.last()?;
         }
     }
     let arrives =
         |it: &Envelope| is_queued(rules, it.to, &it.message) && !case.auto && case.arrived;
-    for envelope in question
-        .start
-        .flying
-        .clone()
-        .iter()
-        .filter(|it| arrives(it))
-    {
-        question
-            .start
-            .apply(rules, Step::Deliver(envelope.id))
-            .ok()?;
+    for envelope in spec.start.flying.clone().iter().filter(|it| arrives(it)) {
+        spec.start.apply(rules, Step::Deliver(envelope.id)).ok()?;
     }
-    Some(question)
+    Some(spec)
 }
 
 /// Returns the number of steps after which a violation occurs. A runtime error in a rule occurs one
 /// step after the reported moves.
-fn level(question: &Question<'_>, wrong: &Violation, moves: &[Move]) -> usize {
-    let is_of_rule = matches!(wrong, Violation::Error(_))
-        && !is_wrong_after(question, wrong, moves)
-        && !cannot_begin(question, wrong, moves);
+fn level(spec: &Question<'_>, violation: &Violation, moves: &[Move]) -> usize {
+    let is_rule_error = matches!(violation, Violation::Error(_))
+        && !is_wrong_after(spec, violation, moves)
+        && !cannot_begin(spec, violation, moves);
     // Choosing an initial value is a move, but not a step.
-    let begun: usize = question
-        .start
-        .actors
-        .iter()
-        .map(|actor| actor.open.len())
-        .sum();
-    moves.len().saturating_sub(begun) + usize::from(is_of_rule)
+    let n_initial_choices: usize = spec.start.actors.iter().map(|actor| actor.open.len()).sum();
+    moves.len().saturating_sub(n_initial_choices) + usize::from(is_rule_error)
 }
 
 /// Whether one of these moves chooses an initial value that causes a runtime error at once.
-fn cannot_begin(question: &Question<'_>, wrong: &Violation, moves: &[Move]) -> bool {
-    let mut world = question.start.clone();
+fn cannot_begin(spec: &Question<'_>, violation: &Violation, moves: &[Move]) -> bool {
+    let mut world = spec.start.clone();
     let is_open = |world: &World| world.actors.iter().any(|actor| !actor.open.is_empty());
-    matches!(wrong, Violation::Error(_))
-        && moves.iter().any(|one| {
-            is_open(&world) && steps(question.rules, &mut world, one, question.drive).is_err()
+    matches!(violation, Violation::Error(_))
+        && moves.iter().any(|next_move| {
+            is_open(&world) && steps(spec.rules, &mut world, next_move, spec.drive).is_err()
         })
 }
 
-fn is_wrong_after(question: &Question<'_>, wrong: &Violation, moves: &[Move]) -> bool {
-    let mut world = question.start.clone();
-    for one in moves {
-        if steps(question.rules, &mut world, one, question.drive).is_err() {
+fn is_wrong_after(spec: &Question<'_>, violation: &Violation, moves: &[Move]) -> bool {
+    let mut world = spec.start.clone();
+    for next_move in moves {
+        if steps(spec.rules, &mut world, next_move, spec.drive).is_err() {
             return false;
         }
     }
-    judged(question, &world, &mut BTreeSet::new()).contains(&kind(wrong))
+    judged(spec, &world, &mut BTreeSet::new()).contains(&kind(violation))
 }
 
 /// Checks that a run, played step by step, causes this violation with its last move. For an error
 /// in a rule, the violation may also occur in the step after that.
-fn is_true(question: &Question<'_>, wrong: &Violation, moves: &[Move]) -> Result<(), String> {
-    let told = |what: &str| Err(format!("{} after {moves:?}: {what}", kind(wrong)));
-    let mut world = question.start.clone();
-    let mut last = judged(question, &world, &mut BTreeSet::new());
-    for one in moves {
+fn is_true(spec: &Question<'_>, violation: &Violation, moves: &[Move]) -> Result<(), String> {
+    let fail = |reason: &str| Err(format!("{} after {moves:?}: {reason}", kind(violation)));
+    let mut world = spec.start.clone();
+    let mut violations = judged(spec, &world, &mut BTreeSet::new());
+    for next_move in moves {
         let before = world.clone();
-        let Ok(taken) = steps(question.rules, &mut world, one, question.drive) else {
-            return match cannot_begin(question, wrong, moves) {
+        let Ok(taken) = steps(spec.rules, &mut world, next_move, spec.drive) else {
+            return match cannot_begin(spec, violation, moves) {
                 true => Ok(()),
-                false => told("a move cannot be made"),
+                false => fail("a move cannot be made"),
             };
         };
         // `taken` already includes the automatic steps, so replay them without adding any.
-        let by_itself = Question {
+        let stepwise = Question {
             drive: Drive::Step,
             start: before.clone(),
-            ..question.clone()
+            ..spec.clone()
         };
-        let passed = take(&by_itself, &before, &taken, ActorId(0));
+        let passed = take(&stepwise, &before, &taken, ActorId(0));
         let Ok(passed) = passed else {
-            return told("a step cannot be taken");
+            return fail("a step cannot be taken");
         };
-        last = in_passing(question, &before, &passed);
-        last.append(&mut judged(question, &world, &mut BTreeSet::new()));
+        violations = in_passing(spec, &before, &passed);
+        violations.append(&mut judged(spec, &world, &mut BTreeSet::new()));
     }
-    if asks_in_vain(question, &world) {
-        last.insert("fault".to_string());
+    if asks_in_vain(spec, &world) {
+        violations.insert("fault".to_string());
     }
-    if !last.contains(&kind(wrong)) {
-        return told("nothing of the kind");
+    if !violations.contains(&kind(violation)) {
+        return fail("nothing of the kind");
     }
-    match counterexample::goes_wrong(question, wrong, moves) {
+    match counterexample::goes_wrong(spec, violation, moves) {
         true => Ok(()),
-        false => told("`goes_wrong` says that nothing is"),
+        false => fail("`goes_wrong` says that nothing is"),
     }
 }
 
 /// Whether some next step causes an error in a rule.
-fn asks_in_vain(question: &Question<'_>, world: &World) -> bool {
-    let then = |step: Step, next: Step, actor: ActorId| {
+fn asks_in_vain(spec: &Question<'_>, world: &World) -> bool {
+    let second_step_fails = |step: Step, next: Step, actor: ActorId| {
         let mut world = world.clone();
-        let did = world.apply(question.rules, step);
-        matches!(did, Ok(Some(_))) && take(question, &world, &[next], actor).is_err()
+        let result = world.apply(spec.rules, step);
+        matches!(result, Ok(Some(_))) && take(spec, &world, &[next], actor).is_err()
     };
     // The checker can treat two steps as one transition: a delivery and its handling, or a crash
     // and its restart. So the error may be in the second of them.
-    let mut handled = world
+    let mut deliveries = world
         .flying
         .iter()
         .map(|it| (Step::Deliver(it.id), Step::Act(it.to), it.to));
-    let crashes = question.faults.crashes && question.faults.restarts;
-    let mut back = question.rules.cluster.actors().map(|it| {
+    let crashes = spec.faults.crashes && spec.faults.restarts;
+    let mut crash_restarts = spec.rules.cluster.actors().map(|it| {
         (
             Step::Actor(Fault::Kill, it),
             Step::Actor(Fault::Restart, it),
             it,
         )
     });
-    ways(question, world).iter().any(Result::is_err)
-        || handled.any(|(step, next, actor)| then(step, next, actor))
-        || (crashes && back.any(|(step, next, actor)| then(step, next, actor)))
+    ways(spec, world).iter().any(Result::is_err)
+        || deliveries.any(|(step, next, actor)| second_step_fails(step, next, actor))
+        || (crashes
+            && crash_restarts.any(|(step, next, actor)| second_step_fails(step, next, actor)))
 }
 
-fn must<T: PartialEq + std::fmt::Debug>(what: &str, one: &T, other: &T) -> Result<(), String> {
-    match one == other {
+fn must<T: PartialEq + std::fmt::Debug>(label: &str, left: &T, right: &T) -> Result<(), String> {
+    match left == right {
         true => Ok(()),
-        false => Err(format!("{what}: {one:?} and {other:?}")),
+        false => Err(format!("{label}: {left:?} and {right:?}")),
     }
 }
 
 /// Compares a reduced search with the same search without reductions.
-fn beside_plain(question: &Question<'_>, reduced: &Finding, plain: &Finding) -> Result<(), String> {
-    must("complete", &reduced.complete, &plain.complete)?;
-    let shown = |report: &Finding| {
+fn beside_plain(spec: &Question<'_>, reduced: &Finding, unreduced: &Finding) -> Result<(), String> {
+    must("complete", &reduced.complete, &unreduced.complete)?;
+    let depth_of = |report: &Finding| {
         let broken = report.broken.as_ref()?;
-        Some(level(question, &broken.violation, &broken.moves))
+        Some(level(spec, &broken.violation, &broken.moves))
     };
-    must("steps to what is wrong", &shown(reduced), &shown(plain))?;
+    must(
+        "steps to what is wrong",
+        &depth_of(reduced),
+        &depth_of(unreduced),
+    )?;
     if reduced.broken.is_some() {
         return Ok(());
     }
-    if reduced.depth > plain.depth || reduced.states > plain.states {
-        let sizes = [(reduced.depth, reduced.states), (plain.depth, plain.states)];
+    if reduced.depth > unreduced.depth || reduced.states > unreduced.states {
+        let sizes = [
+            (reduced.depth, reduced.states),
+            (unreduced.depth, unreduced.states),
+        ];
         return Err(format!("depths and states: {sizes:?}"));
     }
     let goals = |report: &Finding| {
@@ -322,29 +315,25 @@ fn beside_plain(question: &Question<'_>, reduced: &Finding, plain: &Finding) -> 
             .map(|(goal, moves)| (*goal, moves.len()))
             .collect::<Vec<_>>()
     };
-    must("goals and their steps", &goals(reduced), &goals(plain))?;
+    must("goals and their steps", &goals(reduced), &goals(unreduced))?;
     for (goal, moves) in &reduced.goals {
-        let holds = counterexample::holds_after(question, *goal, moves);
+        let holds = counterexample::holds_after(spec, *goal, moves);
         must("the goal holds after its run", &holds, &Some(true))?;
     }
     let outcomes = |report: &Finding| report.outcomes.keys().cloned().collect::<Vec<_>>();
-    must("outcomes", &outcomes(reduced), &outcomes(plain))
+    must("outcomes", &outcomes(reduced), &outcomes(unreduced))
 }
 
 /// Compares a reduced search with the explorer.
-fn beside_naive(
-    question: &Question<'_>,
-    reduced: &Finding,
-    naive: &Explored,
-) -> Result<(), String> {
+fn beside_naive(spec: &Question<'_>, reduced: &Finding, naive: &Explored) -> Result<(), String> {
     let is_wrong = naive.wrong.is_some();
     must("something is wrong", &reduced.broken.is_some(), &is_wrong)?;
     // Depths are comparable only if each transition of the checker is one step of the explorer.
-    let is_one_to_one = !question.crash_is_restart()
-        && (question.drive == Drive::Auto || !queues(question) || question.keeps_order());
+    let is_one_to_one = !spec.crash_is_restart()
+        && (spec.drive == Drive::Auto || !queues(spec) || spec.keeps_order());
     match (&reduced.broken, &naive.wrong) {
         (Some(broken), Some((depth, kinds))) if is_one_to_one => {
-            let level = level(question, &broken.violation, &broken.moves);
+            let level = level(spec, &broken.violation, &broken.moves);
             must("steps of the explorer", &level, depth)?;
             must(
                 "a kind of the explorer's",
@@ -363,83 +352,113 @@ fn beside_naive(
 }
 
 /// Checks that the search gives the same result on two and three threads as on one.
-fn on_threads(question: &Question<'_>, states: usize, one: &Finding) -> Result<(), String> {
+fn on_threads(
+    spec: &Question<'_>,
+    states_max: usize,
+    single_threaded: &Finding,
+) -> Result<(), String> {
     for threads in [2, 3] {
-        let other = search(question, states, threads);
-        must("what is wrong on more threads", &one.broken, &other.broken)?;
-        must("goals on more threads", &one.goals, &other.goals)?;
-        must("outcomes on more threads", &one.outcomes, &other.outcomes)?;
+        let other = search(spec, states_max, threads);
+        must(
+            "what is wrong on more threads",
+            &single_threaded.broken,
+            &other.broken,
+        )?;
+        must(
+            "goals on more threads",
+            &single_threaded.goals,
+            &other.goals,
+        )?;
+        must(
+            "outcomes on more threads",
+            &single_threaded.outcomes,
+            &other.outcomes,
+        )?;
         let sizes = |report: &Finding| {
             let Finding {
-                states,
+                states: states_max,
                 transitions,
                 depth,
                 complete,
                 ..
             } = report;
-            (*states, *transitions, *depth, *complete)
+            (*states_max, *transitions, *depth, *complete)
         };
-        must("sizes on more threads", &sizes(one), &sizes(&other))?;
+        must(
+            "sizes on more threads",
+            &sizes(single_threaded),
+            &sizes(&other),
+        )?;
     }
     Ok(())
 }
 
 /// Compares random walks with a full search: they must not find or reach anything else. Returns
 /// whether they find a violation.
-fn beside_walks(question: &Question<'_>, whole: &Finding) -> Result<bool, String> {
+fn beside_walks(spec: &Question<'_>, exhaustive: &Finding) -> Result<bool, String> {
     let bounds = Bounds {
         states: usize::MAX,
         bytes: 1 << 30,
         endless: usize::MAX,
         threads: 1,
     };
-    let walks = random::search(question, 1, WALKS, bounds, &mut |_, _| {
-        ControlFlow::Continue(())
-    });
+    let walks = random::search(
+        spec,
+        1,
+        WALKS,
+        bounds,
+        &mut |_, _| ControlFlow::Continue(()),
+    );
     if let Some(broken) = &walks.broken {
-        must("walks find what is wrong", &whole.broken.is_some(), &true)?;
-        is_true(question, &broken.violation, &broken.moves)
-            .map_err(|told| format!("a walk: {told}"))?;
+        must(
+            "walks find what is wrong",
+            &exhaustive.broken.is_some(),
+            &true,
+        )?;
+        is_true(spec, &broken.violation, &broken.moves)
+            .map_err(|reason| format!("a walk: {reason}"))?;
         return Ok(true);
     }
     for (goal, moves) in &walks.goals {
-        let holds = counterexample::holds_after(question, *goal, moves);
+        let holds = counterexample::holds_after(spec, *goal, moves);
         must("the goal holds after the walk", &holds, &Some(true))?;
     }
-    beside_part(whole, walks.goals.keys(), walks.outcomes.keys())?;
+    beside_part(exhaustive, walks.goals.keys(), walks.outcomes.keys())?;
     Ok(false)
 }
 
 /// Checks that a complete search has all the goals and outcomes that a partial one found.
 fn beside_part<'r>(
-    all: &Finding,
+    complete: &Finding,
     goals: impl Iterator<Item = &'r ClaimId>,
     outcomes: impl Iterator<Item = &'r String>,
 ) -> Result<(), String> {
-    if all.broken.is_some() {
+    if complete.broken.is_some() {
         return Ok(());
     }
-    let goals: Vec<&ClaimId> = goals.filter(|goal| !all.goals.contains_key(goal)).collect();
+    let goals: Vec<&ClaimId> = goals
+        .filter(|goal| !complete.goals.contains_key(goal))
+        .collect();
     must("goals that only a part reaches", &goals, &Vec::new())?;
     let ends: Vec<&String> = outcomes
-        .filter(|it| !all.outcomes.contains_key(*it))
+        .filter(|it| !complete.outcomes.contains_key(*it))
         .collect();
     must("outcomes that only a part has", &ends, &Vec::new())
 }
 
 /// Runs every kind of search and compares the results. `Err` describes a difference.
-fn compare(question: &Question<'_>, room: Room) -> Result<Compared, String> {
-    let mut compared = Compared::default();
-    let reduced = search(question, room.states, 1);
+fn compare(spec: &Question<'_>, limits: Room) -> Result<Compared, String> {
+    let mut comparison = Compared::default();
+    let reduced = search(spec, limits.states, 1);
     if is_open(&reduced) {
-        return Ok(compared);
+        return Ok(comparison);
     }
-    on_threads(question, room.states, &reduced)?;
-    let was = &mut compared.was;
-    was.push(
+    on_threads(spec, limits.states, &reduced)?;
+    let labels = &mut comparison.was;
+    labels.push(
         match reduced.broken.as_ref().map(|broken| &broken.violation) {
             None => "nothing is wrong",
-            Some(Violation::Claim(claim)) => match question.rules.program.claims[*claim].kind {
+            Some(Violation::Claim(claim)) => match spec.rules.program.claims[*claim].kind {
                 ClaimKind::Invariant => "an invariant breaks",
                 ClaimKind::Never(_) => "a step invariant breaks",
                 _ => "something is possible no more",
@@ -449,28 +468,28 @@ fn compare(question: &Question<'_>, room: Room) -> Result<Compared, String> {
     );
     let plain = Question {
         reduced: false,
-        ..question.clone()
+        ..spec.clone()
     };
-    let whole = search(&plain, room.states, 1);
-    if is_open(&whole) {
-        was.push("too large without reductions");
-        beside_part(&reduced, whole.goals.keys(), whole.outcomes.keys())?;
+    let unreduced = search(&plain, limits.states, 1);
+    if is_open(&unreduced) {
+        labels.push("too large without reductions");
+        beside_part(&reduced, unreduced.goals.keys(), unreduced.outcomes.keys())?;
     } else {
-        beside_plain(question, &reduced, &whole)?;
+        beside_plain(spec, &reduced, &unreduced)?;
     }
-    for (question, report) in [(question, &reduced), (&plain, &whole)] {
+    for (spec, report) in [(spec, &reduced), (&plain, &unreduced)] {
         if let Some(broken) = &report.broken {
-            is_true(question, &broken.violation, &broken.moves)?;
+            is_true(spec, &broken.violation, &broken.moves)?;
         }
     }
-    was.extend(beside_walks(question, &reduced)?.then_some("a walk finds what is wrong"));
-    let is_smaller = reduced.broken.is_none() && reduced.states < whole.states;
-    was.extend(is_smaller.then_some("reductions leave states out"));
-    was.extend((reduced.states > 500).then_some("more than 500 states"));
-    let naive = explore(question, room.worlds);
+    labels.extend(beside_walks(spec, &reduced)?.then_some("a walk finds what is wrong"));
+    let is_smaller = reduced.broken.is_none() && reduced.states < unreduced.states;
+    labels.extend(is_smaller.then_some("reductions leave states out"));
+    labels.extend((reduced.states > 500).then_some("more than 500 states"));
+    let naive = explore(spec, limits.worlds);
     if naive.complete {
-        was.push("explored to the end");
-        beside_naive(question, &reduced, &naive)?;
+        labels.push("explored to the end");
+        beside_naive(spec, &reduced, &naive)?;
     } else {
         beside_part(&reduced, naive.goals.iter(), naive.outcomes.iter())?;
     }
@@ -480,23 +499,27 @@ fn compare(question: &Question<'_>, room: Room) -> Result<Compared, String> {
             .iter()
             .rev()
             .step_by(naive.some.len().div_ceil(PROBES).max(1));
-        compared.probes = some.map(|world| probe(question, world)).collect();
+        comparison.probes = some.map(|world| probe(spec, world)).collect();
     }
-    Ok(compared)
+    Ok(comparison)
 }
 
 /// Returns a goal condition that describes this world, up to a permutation of actors.
-fn probe(question: &Question<'_>, world: &World) -> String {
-    let Rules { program, cluster } = question.rules;
+fn probe(spec: &Question<'_>, world: &World) -> String {
+    let Rules { program, cluster } = spec.rules;
     let (mut text, mut conditions) = (String::new(), Vec::new());
-    for (nth, role) in (0..).map(RoleId).zip(&program.roles) {
+    for (role_id, role) in (0..).map(RoleId).zip(&program.roles) {
         let names: Vec<String> = cluster
-            .of(nth)
+            .of(role_id)
             .map(|actor| format!("x{}", actor.0))
             .collect();
         text.push_str(&format!("some {} in {}s: ", names.join(", "), role.name));
-        for (at, name) in names.iter().enumerate() {
-            conditions.extend(names[..at].iter().map(|other| format!("{name} != {other}")));
+        for (index, name) in names.iter().enumerate() {
+            conditions.extend(
+                names[..index]
+                    .iter()
+                    .map(|other| format!("{name} != {other}")),
+            );
         }
     }
     for actor in cluster.actors() {
@@ -603,40 +626,40 @@ const MARKS: [&str; 51] = [
 ];
 
 /// Returns the tally labels for the features of a case's text and of its search.
-fn features(case: &Generated, question: &Question<'_>) -> Vec<String> {
+fn features(case: &Generated, spec: &Question<'_>) -> Vec<String> {
     let text = case.text();
     let marks = MARKS
         .iter()
         .filter(|mark| text.contains(**mark))
         .map(|mark| format!("{mark:?}"));
-    let waits = question
+    let has_queued = spec
         .start
         .actors
         .iter()
         .any(|actor| !actor.inbox.is_empty());
-    let flies = !question.start.flying.is_empty();
-    let asked = [
+    let has_in_flight = !spec.start.flying.is_empty();
+    let search_features = [
         (case.auto, "actors act at once"),
         (case.crashes && case.restarts, "crashes and restarts"),
         (case.crashes && !case.restarts, "crashes for good"),
-        (question.crash_is_restart(), "a crash is a restart"),
+        (spec.crash_is_restart(), "a crash is a restart"),
         (
-            case.crashes && !question.crash_is_restart() && question.has_crashes(),
+            case.crashes && !spec.crash_is_restart() && spec.has_crashes(),
             "a crash is seen",
         ),
         (case.duplicates, "duplicates"),
         (case.duplicates && !case.losses, "duplicates without losses"),
-        (question.keeps_order(), "channels keep order"),
+        (spec.keeps_order(), "channels keep order"),
         (
-            question.keeps_order() && case.losses,
+            spec.keeps_order() && case.losses,
             "channels keep order and lose",
         ),
         (
-            question.keeps_order() && case.crashes,
+            spec.keeps_order() && case.crashes,
             "channels keep order to who crashes",
         ),
         (
-            question.keeps_order() && queues(question),
+            spec.keeps_order() && queues(spec),
             "channels keep order to who waits",
         ),
         (case.losses, "losses"),
@@ -646,20 +669,20 @@ fn features(case: &Generated, question: &Question<'_>) -> Vec<String> {
             !case.dead.is_empty() && case.restarts,
             "dead at the start, and comes back",
         ),
-        (waits, "waits at the start"),
-        (flies, "under way at the start"),
+        (has_queued, "waits at the start"),
+        (has_in_flight, "under way at the start"),
         (!case.without.is_empty(), "lacks lines"),
     ];
-    let asked = asked
+    let search_features = search_features
         .iter()
-        .filter(|(is_so, _)| *is_so)
-        .map(|(_, what)| (*what).to_string());
-    marks.chain(asked).collect()
+        .filter(|(applies, _)| *applies)
+        .map(|(_, label)| (*label).to_string());
+    marks.chain(search_features).collect()
 }
 
 /// Compiles the protocol of a case, and removes the lines that the case omits.
 fn program(case: &Generated) -> Program {
-    let whole = read(&case.text()).unwrap_or_else(|told| panic!("{told}\n{}", case.text()));
+    let whole = read(&case.text()).unwrap_or_else(|messages| panic!("{messages}\n{}", case.text()));
     let labels: Vec<u8> = case
         .without
         .iter()
@@ -670,15 +693,16 @@ fn program(case: &Generated) -> Program {
 
 /// Generates the case with this number. Most cases leave out claims that are already violated at
 /// the start.
-fn case(nth: u32) -> Generated {
-    let mut case = generated(nth);
+fn case(index: u32) -> Generated {
+    let mut case = generated(index);
     let (program, cluster) = (program(&case), Cluster::new(&case.cast, vec![LIMIT]));
-    if let Some(question) = question(&case, &program, &cluster).filter(|_| !nth.is_multiple_of(8)) {
+    if let Some(question) = question(&case, &program, &cluster).filter(|_| !index.is_multiple_of(8))
+    {
         let wrong = judged(&question, &question.start, &mut BTreeSet::new());
         let claims = std::mem::take(&mut case.claims).into_iter().enumerate();
-        let is_right = |nth: usize| !wrong.contains(&format!("invariant {nth}"));
+        let is_right = |index: usize| !wrong.contains(&format!("invariant {index}"));
         case.claims = claims
-            .filter(|(nth, _)| is_right(*nth))
+            .filter(|(index, _)| is_right(*index))
             .map(|(_, claim)| claim)
             .collect();
     }
@@ -687,7 +711,7 @@ fn case(nth: u32) -> Generated {
 
 /// Compares one generated case. `Err` describes a difference.
 fn one(case: &Generated, tally: &mut Tally) -> Result<(), String> {
-    let mut add = |what: &str| *tally.entry(what.to_string()).or_default() += 1;
+    let mut add = |label: &str| *tally.entry(label.to_string()).or_default() += 1;
     let (program, cluster) = (program(case), Cluster::new(&case.cast, vec![LIMIT]));
     let Some(question) = question(case, &program, &cluster) else {
         add("cannot be started");
@@ -700,7 +724,9 @@ fn one(case: &Generated, tally: &mut Tally) -> Result<(), String> {
     }
     add("compared");
     was.into_iter().for_each(&mut add);
-    features(case, &question).iter().for_each(|what| add(what));
+    features(case, &question)
+        .iter()
+        .for_each(|label| add(label));
     if !probes.is_empty() {
         add("asked for what the explorer has seen");
         reaches(case, &question, &probes)?;
@@ -710,11 +736,11 @@ fn one(case: &Generated, tally: &mut Tally) -> Result<(), String> {
 
 /// Searches for worlds that the explorer has seen. If the reduced search does not reach one of
 /// them, it leaves something out, even if no claim is affected.
-fn reaches(case: &Generated, question: &Question<'_>, probes: &[String]) -> Result<(), String> {
-    let first = question.rules.program.claims.len();
+fn reaches(case: &Generated, spec: &Question<'_>, probes: &[String]) -> Result<(), String> {
+    let first = spec.rules.program.claims.len();
     let probes: Vec<String> = (0..)
         .zip(probes)
-        .map(|(nth, probe)| format!("goal x{nth}\n    {probe}\n"))
+        .map(|(index, probe)| format!("goal x{index}\n    {probe}\n"))
         .collect();
     let claims = case.claims.iter().chain(&probes).cloned().collect();
     let program = program(&Generated {
@@ -723,12 +749,12 @@ fn reaches(case: &Generated, question: &Question<'_>, probes: &[String]) -> Resu
     });
     let rules = Rules {
         program: &program,
-        ..question.rules
+        ..spec.rules
     };
     let report = search(
         &Question {
             rules,
-            ..question.clone()
+            ..spec.clone()
         },
         SMALL.states,
         1,
@@ -740,10 +766,10 @@ fn reaches(case: &Generated, question: &Question<'_>, probes: &[String]) -> Resu
 }
 
 /// Formats a difference with everything needed to reproduce it.
-fn told(nth: u32, case: &Generated, difference: &str) -> String {
+fn told(case_number: u32, case: &Generated, difference: &str) -> String {
     format!(
-        "SYNOD_DIFFERENTIAL={nth}..{}: {difference}\n{case}",
-        nth + 1
+        "SYNOD_DIFFERENTIAL={case_number}..{}: {difference}\n{case}",
+        case_number + 1
     )
 }
 
@@ -841,7 +867,7 @@ fn nobody_needs_fewer_moves_than_the_search() {
 /// enforces the bounds independently.
 #[test]
 fn bounds_of_runs_keep_every_verdict_goal_and_outcome() {
-    let (mut tally, mut cut) = (Tally::new(), 0);
+    let (mut tally, mut n_made_finite) = (Tally::new(), 0);
     for nth in 0..sized(200, 3_000) {
         let case = case(nth);
         let (program, cluster) = (program(&case), Cluster::new(&case.cast, vec![LIMIT]));
@@ -862,11 +888,12 @@ fn bounds_of_runs_keep_every_verdict_goal_and_outcome() {
             .actors
             .iter()
             .any(|actor| !actor.inbox.is_empty());
-        let is_odd = waits || (case.crashes && !case.restarts) || (case.duplicates && !case.losses);
-        if within.per_channel.is_some() && is_odd {
+        let is_incomparable =
+            waits || (case.crashes && !case.restarts) || (case.duplicates && !case.losses);
+        if within.per_channel.is_some() && is_incomparable {
             continue;
         }
-        let free = search(&question, SMALL.states, 1);
+        let unbounded = search(&question, SMALL.states, 1);
         let question = Question { within, ..question };
         let compared = compare(&question, SMALL);
         let compared = compared.unwrap_or_else(|why| panic!("{}", told(nth, &case, &why)));
@@ -874,13 +901,13 @@ fn bounds_of_runs_keep_every_verdict_goal_and_outcome() {
             .was
             .iter()
             .for_each(|what| *tally.entry((*what).to_string()).or_default() += 1);
-        cut += u32::from(is_open(&free) && !compared.was.is_empty());
+        n_made_finite += u32::from(is_open(&unbounded) && !compared.was.is_empty());
     }
-    println!("{tally:#?}, {cut} of them endless without bounds");
+    println!("{tally:#?}, {n_made_finite} of them endless without bounds");
     let ended = tally.get("explored to the end").copied().unwrap_or(0);
     assert!(
-        ended > sized(80, 1_200) && cut > sized(2, 30),
-        "{ended}, {cut}"
+        ended > sized(80, 1_200) && n_made_finite > sized(2, 30),
+        "{ended}, {n_made_finite}"
     );
 }
 
@@ -916,7 +943,7 @@ fn only_endless_protocols_are_taken_for_endless_ones() {
 }
 
 /// A feature that never occurs is never tested, so this checks that each occurs often enough.
-fn assert_many(tally: &Tally, cases: u32) {
+fn assert_many(tally: &Tally, n_cases: u32) {
     let often = [
         ("compared", 70),
         ("explored to the end", 60),
@@ -946,21 +973,21 @@ fn assert_many(tally: &Tally, cases: u32) {
         ("lacks lines", 10),
     ];
     let rare = ["too large without reductions", "waits at the start"];
-    let rare = rare.iter().map(|what| (*what).to_string());
+    let rare = rare.iter().map(|label| (*label).to_string());
     let rare = rare
         .chain(MARKS.iter().map(|mark| format!("{mark:?}")))
-        .map(|what| (what, 8));
+        .map(|label| (label, 8));
     let often = often
         .iter()
-        .map(|(what, percent)| ((*what).to_string(), percent * 10));
-    for (what, in_a_thousand) in often.chain(rare) {
-        let (count, least) = (
-            tally.get(&what).copied().unwrap_or(0),
-            cases * in_a_thousand / 1000,
+        .map(|(label, percent)| ((*label).to_string(), percent * 10));
+    for (label, per_mille) in often.chain(rare) {
+        let (count, minimum) = (
+            tally.get(&label).copied().unwrap_or(0),
+            n_cases * per_mille / 1000,
         );
         assert!(
-            count >= least,
-            "{what}: {count} of {cases} and not {least}: {tally:#?}"
+            count >= minimum,
+            "{label}: {count} of {n_cases} and not {minimum}: {tally:#?}"
         );
     }
 }
@@ -1095,11 +1122,11 @@ fn what_must_stay_possible_is_stuck_where_the_explorer_is() {
             let actors = &question.start.actors;
             // The explorer does not distinguish actors that are down at the start from those that
             // crash later.
-            let is_odd = (!losses && !program.loses_nothing)
+            let is_incomparable = (!losses && !program.loses_nothing)
                 || actors.iter().any(|it| !it.inbox.is_empty())
                 || (question.crash_is_restart() && actors.iter().any(|it| !it.alive));
             let reduced = search(&question, SMALL.states, 1);
-            if is_odd || is_open(&reduced) {
+            if is_incomparable || is_open(&reduced) {
                 continue;
             }
             let plain = Question {
@@ -1107,14 +1134,14 @@ fn what_must_stay_possible_is_stuck_where_the_explorer_is() {
                 ..question.clone()
             };
             let plain = search(&plain, SMALL.states * 20, 2);
-            let told = |report: &Finding| {
+            let summary = |report: &Finding| {
                 report
                     .broken
                     .as_ref()
                     .map(|it| (kind(&it.violation), it.moves.len()))
             };
             if !is_open(&plain) {
-                assert_eq!(told(&reduced), told(&plain), "{nth}: {}", case.text());
+                assert_eq!(summary(&reduced), summary(&plain), "{nth}: {}", case.text());
             }
             let stuck = Violation::Claim(ClaimId(program.claims.len() - 1));
             let is_stuck = reduced
@@ -1187,15 +1214,15 @@ fn what_must_happen_happens_unless_there_is_a_fair_loop_without_it() {
             ..eventually.clone()
         });
         let cluster = Cluster::new(&case.cast, vec![LIMIT; program.limits.len()]);
-        let Some(begun) = question(&case, &program, &cluster) else {
+        let Some(base_spec) = question(&case, &program, &cluster) else {
             continue;
         };
         // Skip what the explorer models differently: it loses messages one by one, and handles
         // queued messages in order.
-        let is_odd = case.duplicates
-            || (begun.keeps_order() && case.losses)
-            || (queues(&begun) && !begun.keeps_order() && !case.auto);
-        let Some(future) = Future::of(&begun, SMALL_WORLDS).filter(|_| !is_odd) else {
+        let is_incomparable = case.duplicates
+            || (base_spec.keeps_order() && case.losses)
+            || (queues(&base_spec) && !base_spec.keeps_order() && !case.auto);
+        let Some(graph) = Future::of(&base_spec, SMALL_WORLDS).filter(|_| !is_incomparable) else {
             continue;
         };
         for (at, goal) in asked.iter().enumerate() {
@@ -1209,14 +1236,14 @@ fn what_must_happen_happens_unless_there_is_a_fair_loop_without_it() {
             });
             let rules = Rules {
                 program: &program,
-                ..begun.rules
+                ..base_spec.rules
             };
             let what = compare_futures(
                 &Question {
                     rules,
-                    ..begun.clone()
+                    ..base_spec.clone()
                 },
-                &future,
+                &graph,
             );
             let what = what.unwrap_or_else(|why| panic!("{nth}, claim {at}: {why}\n{case}"));
             let Some(what) = what else { continue };
@@ -1225,7 +1252,7 @@ fn what_must_happen_happens_unless_there_is_a_fair_loop_without_it() {
                 (case.losses, "losses"),
                 (case.crashes, "crashes"),
                 (case.auto, "actors act at once"),
-                (begun.keeps_order(), "channels keep order"),
+                (base_spec.keeps_order(), "channels keep order"),
             ] {
                 *tally.entry(what.to_string()).or_default() += u32::from(is_so);
             }
@@ -1252,24 +1279,21 @@ fn of_states(program: &Program) -> impl Iterator<Item = &Claim> {
 
 /// Compares the search for a fair loop with the explorer's, and returns a label for the tally.
 /// Returns `None` if evaluating the claim causes an error.
-fn compare_futures(
-    question: &Question<'_>,
-    future: &Future,
-) -> Result<Option<&'static str>, String> {
-    let claim = question
+fn compare_futures(spec: &Question<'_>, graph: &Future) -> Result<Option<&'static str>, String> {
+    let claim = spec
         .rules
         .program
         .claims
         .last()
         .ok_or("there is no claim")?;
-    let holds = |condition: &Condition| future.holds(question, condition);
-    let Some(is_there) = holds(&claim.condition) else {
+    let holds = |condition: &Condition| graph.holds(spec, condition);
+    let Some(goal_holds) = holds(&claim.condition) else {
         return Ok(None);
     };
-    let is_missing: Vec<bool> = is_there.iter().map(|holds| !holds).collect();
-    let is_asked = match claim.when.as_ref().map(holds) {
+    let is_missing: Vec<bool> = goal_holds.iter().map(|holds| !holds).collect();
+    let is_triggered = match claim.when.as_ref().map(holds) {
         None => (0..is_missing.len())
-            .map(|at| at < future.beginnings)
+            .map(|at| at < graph.beginnings)
             .collect(),
         Some(Some(asked)) => asked,
         Some(None) => return Ok(None),
@@ -1280,10 +1304,8 @@ fn compare_futures(
         endless: usize::MAX,
         threads: 1,
     };
-    let ours = eventually::search(question, false, bounds, &mut |_, _| {
-        ControlFlow::Continue(())
-    });
-    let naive = future.may_miss(&is_missing, &is_asked);
+    let ours = eventually::search(spec, false, bounds, &mut |_, _| ControlFlow::Continue(()));
+    let naive = graph.may_miss(&is_missing, &is_triggered);
     let Some(Counterexample {
         violation,
         moves,
@@ -1306,7 +1328,7 @@ fn compare_futures(
     must("it may never happen", &true, &naive)?;
     must(
         &format!("{moves:?} loop"),
-        &future.is_loop(question, &moves, from),
+        &graph.is_loop(spec, &moves, from),
         &true,
     )?;
     let ends = from == moves.len();

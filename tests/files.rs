@@ -48,7 +48,7 @@ fn with_precious() -> TempDir {
     folder
 }
 
-fn assert_precious(folder: &Path, when: &str) {
+fn assert_precious(folder: &Path, context: &str) {
     let mut names: Vec<String> = fs::read_dir(folder.join("precious"))
         .expect("it stays")
         .map(|entry| {
@@ -63,11 +63,11 @@ fn assert_precious(folder: &Path, when: &str) {
     assert_eq!(
         names,
         ["1.html", "index.html", "letter.txt", "lock"],
-        "{when}"
+        "{context}"
     );
     for name in names {
         let text = fs::read_to_string(folder.join("precious").join(&name)).expect("it stays");
-        assert_eq!(text, "mine", "{when}: {name}");
+        assert_eq!(text, "mine", "{context}: {name}");
     }
 }
 

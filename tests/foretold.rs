@@ -206,12 +206,12 @@ pub fn large() -> BTreeMap<String, Scene> {
 }
 
 /// Parses scenes that play the protocols of the shipped deck.
-pub fn deck(scenes: &[u8]) -> BTreeMap<String, Scene> {
-    deck_in("en", scenes)
+pub fn deck(scenes_toml: &[u8]) -> BTreeMap<String, Scene> {
+    deck_in("en", scenes_toml)
 }
 
 /// Parses scenes that play the protocols of the shipped deck, with the texts of `language`.
-pub fn deck_in(language: &str, scenes: &[u8]) -> BTreeMap<String, Scene> {
+pub fn deck_in(language: &str, scenes_toml: &[u8]) -> BTreeMap<String, Scene> {
     let protocols = [
         "single",
         "broadcast",
@@ -221,7 +221,7 @@ pub fn deck_in(language: &str, scenes: &[u8]) -> BTreeMap<String, Scene> {
         "game",
     ];
     let protocols = protocols.map(|name| (name, content(&format!("protocols/{name}.protocol"))));
-    read(language, &protocols, scenes)
+    read(language, &protocols, scenes_toml)
 }
 
 /// Reads a file of the shipped deck.
@@ -272,11 +272,11 @@ fn values(language: &str) -> BTreeMap<String, Scene> {
     read(language, &texts, scenes.as_bytes())
 }
 
-fn protocols(texts: &[(&str, Vec<u8>)], found: &mut Diagnostics) -> Protocols {
+fn protocols(named_sources: &[(&str, Vec<u8>)], diagnostics: &mut Diagnostics) -> Protocols {
     let mut protocols = Protocols::new();
-    for (name, text) in texts {
-        let source = Source::read(&format!("{name}.protocol"), text, found);
-        let program = protocol::read(&source).map_err(|mistakes| found.extend(mistakes));
+    for (name, text) in named_sources {
+        let source = Source::read(&format!("{name}.protocol"), text, diagnostics);
+        let program = protocol::read(&source).map_err(|errors| diagnostics.extend(errors));
         protocols.insert(name.to_string(), program.ok().map(Into::into));
     }
     protocols
@@ -307,14 +307,22 @@ fn called(language: &str) -> RoleNames {
 
 /// Parses protocols and the scenes that play them, and returns the scenes by name. Panics on
 /// errors.
-pub fn read(language: &str, texts: &[(&str, Vec<u8>)], scenes: &[u8]) -> BTreeMap<String, Scene> {
-    let mut found = Diagnostics::new();
-    let protocols = protocols(texts, &mut found);
-    let source = Source::read("scenes.toml", scenes, &mut found);
+pub fn read(
+    language: &str,
+    protocol_sources: &[(&str, Vec<u8>)],
+    scenes: &[u8],
+) -> BTreeMap<String, Scene> {
+    let mut diagnostics = Diagnostics::new();
+    let protocols = protocols(protocol_sources, &mut diagnostics);
+    let source = Source::read("scenes.toml", scenes, &mut diagnostics);
     let (words, called) = (Arc::new(words(language)), called(language));
-    let scenes = synod::scene::read::scenes(&source, &protocols, &words, &called, &mut found);
+    let scenes = synod::scene::read::scenes(&source, &protocols, &words, &called, &mut diagnostics);
     // Warnings do not matter here, such as the advice to replace a demo with a story.
-    assert!(!any_mistake(&found), "{}", report::render(&found));
+    assert!(
+        !any_mistake(&diagnostics),
+        "{}",
+        report::render(&diagnostics)
+    );
     scenes
         .into_iter()
         .map(|scene| (scene.name.clone(), scene))
@@ -328,12 +336,12 @@ pub fn lines() -> (String, u32) {
 }
 
 /// Returns reference runs in the same format, but only one in `divisor` for each scene.
-pub fn some_lines(of: u32) -> (String, u32) {
+pub fn some_lines(divisor: u32) -> (String, u32) {
     let mut lines = String::new();
     let mut count = 0;
-    let mut add = |line: Value, name: &str, whole: &Play, scene: &Play, runs: u32| {
+    let mut add = |line: Value, name: &str, base_scene: &Play, scene: &Play, runs: u32| {
         lines.push_str(&format!("{line}\n"));
-        lines.extend((0..runs).map(|nth| run(name, whole, scene, nth)));
+        lines.extend((0..runs).map(|run_index| run(name, base_scene, scene, run_index)));
         count += runs;
     };
     let all = [
@@ -350,7 +358,7 @@ pub fn some_lines(of: u32) -> (String, u32) {
             .map(move |(name, scene)| (name, scene, runs))
     }) {
         let Some(scene) = scene.play else { continue };
-        add(opens(&scene), &name, &scene, &scene, runs.div_ceil(of));
+        add(opens(&scene), &name, &scene, &scene, runs.div_ceil(divisor));
         for variant in &scene.switches {
             let label = variant.changed.as_ref().expect("it lacks a line");
             // Without a search result, the page shows the demo of the complete scene.
@@ -369,7 +377,7 @@ pub fn some_lines(of: u32) -> (String, u32) {
                 "{label} has changed"
             );
             let line = json!({ "without": without, "diagram": drawn });
-            add(line, &name, &scene, variant, runs.div_ceil(of));
+            add(line, &name, &scene, variant, runs.div_ceil(divisor));
         }
         for variant in scene.turned.iter().filter_map(|it| it.play.as_ref()) {
             let drawn = match variant.story.verdict {
@@ -377,7 +385,7 @@ pub fn some_lines(of: u32) -> (String, u32) {
                 None => Vec::new(),
             };
             let line = json!({ "without": [variant.changed], "diagram": drawn });
-            add(line, &name, &scene, variant, runs.div_ceil(of));
+            add(line, &name, &scene, variant, runs.div_ceil(divisor));
         }
     }
     // Restoring a line in the page must give the same runs as a scene that never omitted it.
@@ -398,7 +406,7 @@ pub fn lines_in(language: &str) -> (String, u32) {
     let breaking = deck_in(language, BREAKING.as_bytes());
     for (name, scene) in breaking.into_iter().chain(values(language)) {
         let Some(scene) = scene.play else { continue };
-        let runs = (0..runs() / 5).map(|nth| run(&name, &scene, &scene, nth));
+        let runs = (0..runs() / 5).map(|run_index| run(&name, &scene, &scene, run_index));
         let runs: Vec<String> = runs.filter(|run| run.contains(r#""fault":null"#)).collect();
         count += runs.len() as u32;
         lines.push_str(&format!("{}\n{}", opens(&scene), runs.concat()));
@@ -449,35 +457,35 @@ fn switched() -> BTreeMap<String, Scene> {
 /// Plays a run of random clicks, and returns it as a JSON line. `base_scene` is the scene in the
 /// page, and `scene` is the same or one of its variants. Run 0 is the slide's story. Other even
 /// runs start with the story and leave it at a random time.
-fn run(name: &str, whole: &Play, scene: &Play, nth: u32) -> String {
-    let mut chance = Stream::new([nth, 0, 0, 9]);
+fn run(name: &str, base_scene: &Play, scene: &Play, run_index: u32) -> String {
+    let mut rng = Stream::new([run_index, 0, 0, 9]);
     // For a variant, the page narrates the run that a search found, if there is one.
-    let (story, teller) = match scene.changed.is_some() && scene.story.verdict.is_some() {
+    let (story, story_scene) = match scene.changed.is_some() && scene.story.verdict.is_some() {
         true => (1, scene),
-        false => (0, whole),
+        false => (0, base_scene),
     };
-    let seed = if nth == 0 {
+    let seed = if run_index == 0 {
         0
     } else {
-        chance.below(scene.timings.len() as u32)
+        rng.below(scene.timings.len() as u32)
     };
     // Run 0 leaves only after the longest possible run has ended, so it plays the whole story.
-    let leaves = match nth {
-        _ if teller.story.beats.is_empty() => None,
+    let leaves_story_at = match run_index {
+        _ if story_scene.story.beats.is_empty() => None,
         0 => Some(RUN_MS_MAX + 1),
-        _ => nth
+        _ => run_index
             .is_multiple_of(2)
-            .then(|| chance.below(teller.story.times.ends.last().unwrap_or(&0) + 2_000)),
+            .then(|| rng.below(story_scene.story.times.ends.last().unwrap_or(&0) + 2_000)),
     };
-    let mut clicks = match nth {
+    let mut clicks = match run_index {
         0 => Vec::new(),
         _ => clicks(
             scene,
             if name.contains("endless") { 6 } else { 12 },
-            &mut chance,
+            &mut rng,
         ),
     };
-    if let Some(at) = leaves {
+    if let Some(at) = leaves_story_at {
         clicks.iter_mut().for_each(|click| click.at += at);
         clicks.insert(
             0,
@@ -488,21 +496,21 @@ fn run(name: &str, whole: &Play, scene: &Play, nth: u32) -> String {
         );
     }
     // Every third run is cut off at a random time, to compare unfinished runs as well.
-    let until = if nth % 3 == 2 {
-        Some(chance.below(8_000))
+    let until = if run_index % 3 == 2 {
+        Some(rng.below(8_000))
     } else {
         None
     };
     let end = until.map_or(Until::Rest, Until::Time);
-    let told = leaves.map(|_| &teller.story.times);
+    let told = leaves_story_at.map(|_| &story_scene.story.times);
     // A reader who never leaves the story has not clicked anything.
-    let own = if nth == 0 { &[][..] } else { &clicks };
+    let played_clicks = if run_index == 0 { &[][..] } else { &clicks };
     let (run, fault) = play(
         Stage {
             told,
             ..scene.stage(seed as usize)
         },
-        own,
+        played_clicks,
         end,
     );
     let ends = || {
@@ -581,8 +589,9 @@ fn diagram(scene: &Play) -> Vec<String> {
 }
 
 /// Splits the data of an SVG path at each move command.
-fn lines_of(path: &str) -> Vec<String> {
-    path.split('M')
+fn lines_of(path_data: &str) -> Vec<String> {
+    path_data
+        .split('M')
         .skip(1)
         .map(|line| format!("M{line}"))
         .collect()
@@ -596,8 +605,8 @@ fn play(stage: Stage<'_>, clicks: &[Click], until: Until) -> (Timeline, Option<R
 }
 
 /// Returns the text that the player shows for a runtime error, or a part of that text.
-fn said(fault: &RuntimeError) -> String {
-    match fault.message.as_str() {
+fn said(error: &RuntimeError) -> String {
+    match error.message.as_str() {
         cut if cut.starts_with("the run still goes on ") => {
             cut.replace("the run still goes on ", "The run is cut off here, ") + "."
         }
@@ -610,40 +619,35 @@ fn said(fault: &RuntimeError) -> String {
 
 /// Generates random clicks. Each draws one of `n_kinds` kinds: the first five are faults and
 /// explicit choices, and the rest let an actor act.
-fn clicks(scene: &Play, acts: u32, chance: &mut Stream) -> Vec<Click> {
+fn clicks(scene: &Play, n_kinds: u32, rng: &mut Stream) -> Vec<Click> {
     let size = u32::from(scene.cluster.size());
     let mut at = 0;
     let mut clicks = Vec::new();
-    for _ in 0..chance.below(25) {
+    for _ in 0..rng.below(25) {
         // The first factor is often zero, so that many clicks happen at the same time.
-        at += chance.below(4) * chance.below(900);
-        let mut anybody = || ActorId(chance.below(size) as u8);
-        let (one, other) = (anybody(), anybody());
-        let act = match chance.below(acts) {
-            2.. if chance.below(6) > if scene.drive.is_network() { 0 } else { 4 } => {
-                Act::Deliver(one, other, chance.below(3))
+        at += rng.below(4) * rng.below(900);
+        let mut random_actor = || ActorId(rng.below(size) as u8);
+        let (one, other) = (random_actor(), random_actor());
+        let act = match rng.below(n_kinds) {
+            2.. if rng.below(6) > if scene.drive.is_network() { 0 } else { 4 } => {
+                Act::Deliver(one, other, rng.below(3))
             }
-            0 if chance.below(2) == 0 => Act::Actor(
-                [Fault::Isolate, Fault::Split][chance.below(2) as usize],
-                one,
-            ),
+            0 if rng.below(2) == 0 => {
+                Act::Actor([Fault::Isolate, Fault::Split][rng.below(2) as usize], one)
+            }
             0 => Act::Actor(Fault::Kill, one),
-            1 if chance.below(3) > 0 => Act::Actor(Fault::Heal, one),
+            1 if rng.below(3) > 0 => Act::Actor(Fault::Heal, one),
             1 | 2 => Act::Actor(Fault::Restart, one),
-            3 if chance.below(2) == 0 => {
-                let fault = [Fault::Duplicate, Fault::Hold][chance.below(2) as usize];
-                Act::Message(fault, one, other, chance.below(2))
+            3 if rng.below(2) == 0 => {
+                let fault = [Fault::Duplicate, Fault::Hold][rng.below(2) as usize];
+                Act::Message(fault, one, other, rng.below(2))
             }
-            3 => Act::Message(Fault::Drop, one, other, chance.below(2)),
+            3 => Act::Message(Fault::Drop, one, other, rng.below(2)),
             4 => {
                 let rules = &scene.program.roles[scene.cluster.role(one)].rules;
-                let rule = chance.below(rules.len() as u32) as usize;
+                let rule = rng.below(rules.len() as u32) as usize;
                 let has_choice = rules[rule].choices().is_some();
-                let nth = if has_choice {
-                    chance.below(3) as usize
-                } else {
-                    0
-                };
+                let nth = if has_choice { rng.below(3) as usize } else { 0 };
                 Act::Do(one, Choice { rule, nth })
             }
             _ => Act::Act(one),
@@ -656,7 +660,7 @@ fn clicks(scene: &Play, acts: u32, chance: &mut Stream) -> Vec<Click> {
 /// Formats each event and the state after it, in the same format as `tests/player/compare.mjs`.
 fn in_words(scene: &Play, run: &Timeline) -> Vec<String> {
     let mut world = scene.opening.clone();
-    let one = |event: &Event| {
+    let format_event = |event: &Event| {
         world
             .apply(scene.rules(), event.step)
             .expect("it was played before");
@@ -667,12 +671,12 @@ fn in_words(scene: &Play, run: &Timeline) -> Vec<String> {
             event.at, happened.actor.0, happened.said
         )
     };
-    run.events.iter().map(one).collect()
+    run.events.iter().map(format_event).collect()
 }
 
 fn state(scene: &Play, world: &World) -> String {
     let actors = world.actors.iter().map(|actor| {
-        let held: Vec<String> = actor
+        let values: Vec<String> = actor
             .registers
             .iter()
             .map(|value| show::raw(&scene.program, &scene.cluster, value))
@@ -683,7 +687,11 @@ fn state(scene: &Play, world: &World) -> String {
             Network::Isolated => "‡",
             Network::SplitOff => "§",
         };
-        format!("{isolated}{alive}{} {}", held.join(" "), actor.inbox.len())
+        format!(
+            "{isolated}{alive}{} {}",
+            values.join(" "),
+            actor.inbox.len()
+        )
     });
     actors.collect::<Vec<_>>().join("|")
 }

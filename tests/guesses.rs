@@ -34,10 +34,10 @@ const STORY: &str = r#"story = [
 ]
 "#;
 
-fn deck(scene: &str) -> Inputs {
+fn deck(scene_toml: &str) -> Inputs {
     let table = b"title\tsubtitle\tquestion\theadline\nOrder\tTwo ask.\tSame order?\tThey differ\n";
     let scenes = format!(
-        "[scene.a]\nslides = [1]\nprotocol = \"shout\"\ncast = {{ client = 2, replica = 2 }}\n{scene}"
+        "[scene.a]\nslides = [1]\nprotocol = \"shout\"\ncast = {{ client = 2, replica = 2 }}\n{scene_toml}"
     );
     let mut deck = inputs(table, &scenes);
     deck.content.files.insert(
@@ -102,9 +102,9 @@ fn exactly_one_answer_must_be_right() {
 fn six(answers: &str) -> Inputs {
     let row = "Order\tTwo ask.\tSame order?\tThey differ\n";
     let table = format!("title\tsubtitle\tquestion\theadline\n{}", row.repeat(6));
-    let scene = |nth: usize| {
+    let scene = |number: usize| {
         format!(
-            "[scene.s{nth}]\nslides = [{nth}]\nprotocol = \"shout\"\n\
+            "[scene.s{number}]\nslides = [{number}]\nprotocol = \"shout\"\n\
              cast = {{ client = 2, replica = 2 }}\n{STORY}guess = [\n{answers}]\n"
         )
     };
@@ -120,29 +120,31 @@ fn six(answers: &str) -> Inputs {
 fn places(answers: &str) -> Vec<usize> {
     let (site, messages) = build(&six(answers));
     let site = site.unwrap_or_else(|| panic!("{messages}"));
-    let place = |page: &str, begins: &str, is_right: &str| {
-        let mut answers = page.split(begins).skip(1);
+    let position_of = |page: &str, answer_tag: &str, right_marker: &str| {
+        let mut answers = page.split(answer_tag).skip(1);
         answers.position(|answer| {
             answer
                 .split('>')
                 .next()
                 .unwrap_or_default()
-                .contains(is_right)
+                .contains(right_marker)
         })
     };
     let paper = page(&site, "print.html");
     let lists = paper.split("<ul class=\"answers\">").skip(1);
-    let on_paper: Vec<_> = lists.map(|list| place(list, "<li", "right")).collect();
+    let on_paper: Vec<_> = lists
+        .map(|list| position_of(list, "<li", "right"))
+        .collect();
     let names = ["index.html".to_string()]
         .into_iter()
-        .chain((2..=6).map(|nth| format!("s{nth}.html")));
+        .chain((2..=6).map(|number| format!("s{number}.html")));
     let on_screen: Vec<_> = names
-        .map(|name| place(&page(&site, &name), "<button aria-pressed", "data-right"))
+        .map(|name| position_of(&page(&site, &name), "<button aria-pressed", "data-right"))
         .collect();
     assert_eq!(on_screen, on_paper);
     on_screen
         .into_iter()
-        .map(|place| place.expect("an answer is right"))
+        .map(|position_of| position_of.expect("an answer is right"))
         .collect()
 }
 

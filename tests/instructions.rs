@@ -25,11 +25,11 @@ type Files = BTreeMap<String, Vec<u8>>;
 fn builds_take_no_more_instructions_than_before() {
     // The difference between the two decks is the cost of 200 slides without the fixed costs.
     let [few, many] = [24, 224].map(|n_slides| instructions(&texts(n_slides), &["build"]));
-    let mut kept = Files::new();
+    let mut frozen_deck = Files::new();
     let folder = Path::new(env!("SYNOD_ROOT")).join("tests/kept/first/content");
-    walk(&folder, "", &mut kept);
+    walk(&folder, "", &mut frozen_deck);
     // The deck's own settings would require its own templates.
-    kept.insert("deck.toml".into(), SETTINGS.into());
+    frozen_deck.insert("deck.toml".into(), SETTINGS.into());
 
     let thousands = [
         ("24 text slides", few),
@@ -38,9 +38,12 @@ fn builds_take_no_more_instructions_than_before() {
             "to check 100 slides of all kinds",
             instructions(&mixed(100), &["check"]),
         ),
-        ("a deck whose slides play", instructions(&kept, &["build"])),
+        (
+            "a deck whose slides play",
+            instructions(&frozen_deck, &["build"]),
+        ),
     ]
-    .map(|(what, count)| (what, count / 1_000));
+    .map(|(label, count)| (label, count / 1_000));
 
     // Counts depend on the instruction set, so each architecture has its own baseline.
     let file = format!("instructions-{}.txt", std::env::consts::ARCH);
@@ -78,15 +81,15 @@ fn texts(n_slides: usize) -> Files {
 fn mixed(n_slides: usize) -> Files {
     let mut table = "page\ttitle\tsubtitle\tscene\n".to_string();
     let mut translation = "text\ttranslation\n".to_string();
-    for nth in 100..100 + n_slides {
-        let caption = match nth % 4 {
+    for number in 100..100 + n_slides {
+        let caption = match number % 4 {
             0 => format!("See [the last slide]({}0.html).", 99 + n_slides),
-            1 => format!("$\\sum_i x_i^{{{nth}}}$"),
+            1 => format!("$\\sum_i x_i^{{{number}}}$"),
             2 => "A long text has many words. ".repeat(30),
             _ => "- one<br>- **two**".to_string(),
         };
-        table.push_str(&format!("{nth}0\tSlide {nth}\t{caption}\t\n"));
-        translation.push_str(&format!("Slide {nth}\tFolie {nth}\n"));
+        table.push_str(&format!("{number}0\tSlide {number}\t{caption}\t\n"));
+        translation.push_str(&format!("Slide {number}\tFolie {number}\n"));
     }
     table.push_str("\tA picture\t\tlock\n");
 

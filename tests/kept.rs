@@ -49,12 +49,13 @@ fn read(folder: &Path) -> Inputs {
     let checks = deck.content.files.remove(".checks").unwrap_or_default();
     deck.checks = String::from_utf8(checks).expect("it is text");
     // A deck without templates uses those of `first`, which print every variable as text.
-    let own = [folder, &folder.with_file_name("first")].map(|folder| folder.join("templates"));
-    let own = own
+    let template_folder =
+        [folder, &folder.with_file_name("first")].map(|folder| folder.join("templates"));
+    let template_folder = template_folder
         .iter()
         .find(|folder| folder.exists())
         .expect("the first deck has some");
-    walk(own, "", &mut deck.templates.files);
+    walk(template_folder, "", &mut deck.templates.files);
     deck.extras = Extras {
         single: true,
         notes: true,
@@ -66,35 +67,35 @@ fn read(folder: &Path) -> Inputs {
 
 /// Compares `actual` with a file that was recorded when the deck was added. A missing file is
 /// created, but an existing one is never updated.
-fn assert_kept(file: &Path, now: &str) {
-    if !file.exists() && now.is_empty() {
+fn assert_kept(file: &Path, actual: &str) {
+    if !file.exists() && actual.is_empty() {
         return;
     }
     if !file.exists() {
-        fs::write(file, now).expect("it can be written");
+        fs::write(file, actual).expect("it can be written");
         panic!("{} is new; read it, and commit it", file.display());
     }
     let then = fs::read_to_string(file).expect("it is text");
     let differs = then
         .lines()
-        .zip(now.lines())
-        .position(|(then, now)| then != now);
+        .zip(actual.lines())
+        .position(|(then, actual)| then != actual);
     // If all common lines match, the first difference is where the shorter text ends.
-    if let Some(nth) =
-        differs.or((then != now).then(|| then.lines().count().min(now.lines().count())))
+    if let Some(line_index) =
+        differs.or((then != actual).then(|| then.lines().count().min(actual.lines().count())))
     {
-        let from = |text: &str| {
+        let excerpt = |text: &str| {
             text.lines()
-                .skip(nth.saturating_sub(3))
+                .skip(line_index.saturating_sub(3))
                 .take(8)
                 .collect::<Vec<_>>()
                 .join("\n")
         };
-        let (file, line) = (file.display(), nth + 1);
+        let (file, line) = (file.display(), line_index + 1);
         panic!(
             "{file}:{line}\n\nthis was so:\n{}\n\nand now it is:\n{}",
-            from(&then),
-            from(now)
+            excerpt(&then),
+            excerpt(actual)
         );
     }
 }
@@ -105,15 +106,15 @@ fn text(page: &str) -> String {
     let (_, text) = page.split_once("<pre>").expect("the templates have it");
     let (text, _) = text.rsplit_once("</pre>").expect("the templates have it");
     let mut plain = String::new();
-    for (nth, part) in text.split('<').enumerate() {
-        let part = if nth == 0 {
+    for (index, part) in text.split('<').enumerate() {
+        let part = if index == 0 {
             part
         } else {
             part.split_once('>').map_or("", |(_, rest)| rest)
         };
-        plain += &format!("{} {part}", if nth == 0 { "" } else { " " });
+        plain += &format!("{} {part}", if index == 0 { "" } else { " " });
     }
-    for (sign, written) in [
+    for (character, entity) in [
         ("<", "&lt;"),
         (">", "&gt;"),
         ("\"", "&quot;"),
@@ -121,7 +122,7 @@ fn text(page: &str) -> String {
         ("'", "&#x27;"),
         ("&", "&amp;"),
     ] {
-        plain = plain.replace(written, sign);
+        plain = plain.replace(entity, character);
     }
     let lines = plain
         .lines()
@@ -146,24 +147,24 @@ fn between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
 
 /// Keeps only the lines that later versions must not change. They may reword narration that the
 /// author did not write, and split a diagram across sheets differently.
-fn lasting(text: &str, scenes: &str) -> String {
+fn lasting(text: &str, scenes_toml: &str) -> String {
     let plain = |text: &str| {
         text.chars()
             .filter(|c| c.is_alphanumeric())
             .collect::<String>()
     };
-    let said: Vec<String> = between(scenes, "say = \"", "\"")
+    let authored: Vec<String> = between(scenes_toml, "say = \"", "\"")
         .into_iter()
         .map(plain)
         .collect();
-    let lasts = |line: &&str| match line.split_once(" = ") {
-        Some(("told" | "frame" | "only", told)) => {
-            said.iter().any(|said| plain(told).contains(said))
-        }
+    let is_stable = |line: &&str| match line.split_once(" = ") {
+        Some(("told" | "frame" | "only", narration)) => authored
+            .iter()
+            .any(|authored| plain(narration).contains(authored)),
         _ => !line.starts_with("diagram from ") || line.ends_with(" 1"),
     };
     text.lines()
-        .filter(lasts)
+        .filter(is_stable)
         .map(|line| format!("{line}\n"))
         .collect()
 }
@@ -175,7 +176,7 @@ fn says(deck: &Inputs, site: &Site) -> String {
         .map(|(name, page)| format!("== {name}\n{}", text(&page)))
         .collect();
     let next = Some(("other".to_string(), "Another deck".to_string()));
-    let among = built(&Inputs {
+    let in_series = built(&Inputs {
         series: Some(Series {
             nth: 0,
             next,
@@ -183,7 +184,7 @@ fn says(deck: &Inputs, site: &Site) -> String {
         }),
         ..deck.clone()
     });
-    let last = pages(&among)
+    let last = pages(&in_series)
         .filter(|(name, page)| name.as_str() != "deck.html" && page.contains("../other/"));
     all.extend(
         last.map(|(name, page)| format!("== {name}, followed by another deck\n{}", text(&page))),
@@ -223,7 +224,7 @@ fn plays(folder: &Path, deck: &Inputs, site: &Site) -> String {
         .into_iter()
         .map(|mut row| row.swap_remove(0))
         .collect();
-    let given = json!({
+    let request = json!({
         "words": words,
         "scenes": scenes.collect::<BTreeMap<_, _>>(),
         "links": rows("links.tsv"),
@@ -239,7 +240,7 @@ fn plays(folder: &Path, deck: &Inputs, site: &Site) -> String {
         .stdin
         .take()
         .expect("it is piped")
-        .write_all(given.to_string().as_bytes());
+        .write_all(request.to_string().as_bytes());
     input.expect("it reads everything first");
     let output = node.wait_with_output().expect("it ends");
     assert!(output.status.success());

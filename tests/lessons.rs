@@ -48,9 +48,13 @@ pub fn lessons() -> BTreeMap<String, PathBuf> {
 
 /// Reads a deck, which must not cause any diagnostics.
 pub fn content(name: &str, inputs: &Inputs) -> Content {
-    let mut found = Diagnostics::new();
-    let content = site::read_content(inputs, &mut |_| ControlFlow::Continue(()), &mut found);
-    assert!(found.is_empty(), "{name}: {}", report::render(&found));
+    let mut diagnostics = Diagnostics::new();
+    let content = site::read_content(inputs, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
+    assert!(
+        diagnostics.is_empty(),
+        "{name}: {}",
+        report::render(&diagnostics)
+    );
     content
 }
 
@@ -302,12 +306,12 @@ fn a_lesson_is_copied_and_a_misspelt_one_suggested() {
 
 /// Builds a site of two decks, with these lines appended to the `deck.toml` of the second. Returns
 /// the front page and the diagnostics.
-fn front(lines: &str) -> (String, String) {
+fn front(extra_settings: &str) -> (String, String) {
     let folder = deck();
     assert!(synod(folder.path(), &["new", "lock"]).status.success());
     let settings = folder.path().join("lock/content/deck.toml");
     let text = fs::read_to_string(&settings).expect("it is there");
-    fs::write(&settings, text + lines).expect("it can be written");
+    fs::write(&settings, text + extra_settings).expect("it can be written");
     let output = synod(folder.path(), &["site", "a=content", "lock/content"]);
     assert!(output.status.success(), "{}", said(&output).1);
     let page = fs::read_to_string(folder.path().join("dist/index.html")).expect("it was built");

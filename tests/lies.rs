@@ -52,9 +52,9 @@ fn a_search_tries_every_lie() {
     assert_eq!(states(&lie), states(&apart));
 }
 
-fn scene(more: &str) -> Play {
+fn scene(extra_toml: &str) -> Play {
     let scene = format!(
-        "[scene.a]\nprotocol = \"generals\"\ncast = {{ commander = 1, lieutenant = 3 }}\n{more}"
+        "[scene.a]\nprotocol = \"generals\"\ncast = {{ commander = 1, lieutenant = 3 }}\n{extra_toml}"
     );
     let mut scenes = foretold::read("en", &[("generals", GENERALS.into())], scene.as_bytes());
     scenes
@@ -79,7 +79,7 @@ fn readers_and_stories_choose_who_is_told_what() {
     );
     assert!(offers.iter().all(|offer| matches!(offer, Act::Do(..))));
     let lie = "lieutenant 1: attack, lieutenant 2: retreat, lieutenant 3: attack";
-    let told = scene(&format!(
+    let with_story = scene(&format!(
         "{start}story = [{{ say = \"He lies.\", do = \"commander 1: deceive {lie}\", \
          until = \"lieutenant gets order\" }}]\n"
     ));
@@ -88,9 +88,9 @@ fn readers_and_stories_choose_who_is_told_what() {
         "Lieutenant 2 hears: retreat.",
     ]
     .into();
-    let read = proof::read(&told);
+    let read = proof::read(&with_story);
     assert!(heard.iter().all(|heard| read.contains(heard)), "{read}");
-    let draft = proof::draft(&told);
+    let draft = proof::draft(&with_story);
     assert!(
         draft.contains(&format!("commander 1: deceive {lie}")),
         "{draft}"
@@ -99,7 +99,7 @@ fn readers_and_stories_choose_who_is_told_what() {
 
 #[test]
 fn a_lie_that_cannot_be_told_has_a_remedy() {
-    for (rule, told) in [
+    for (rule, expected_hint) in [
         (
             "on hi(n) from a\n        send hi(any of 0 to 1) to others",
             "let the liar act by itself",
@@ -152,7 +152,7 @@ fn a_lie_that_cannot_be_told_has_a_remedy() {
         let mut found = Diagnostics::new();
         let source = Source::read("a.protocol", format!("{text}{more}").as_bytes(), &mut found);
         let found = synod::protocol::read(&source).expect_err("it has a mistake");
-        let said = report::render(&found);
-        assert!(said.contains(told), "{rule}: {said}");
+        let messages = report::render(&found);
+        assert!(messages.contains(expected_hint), "{rule}: {messages}");
     }
 }

@@ -817,20 +817,26 @@ fn every_mistake_in_a_protocol_has_a_place_and_a_remedy() {
 
 #[test]
 fn a_habit_from_another_language_is_told_once() {
-    for (name, exchanges) in HABITS {
-        let exchange = |text: String, (right, wrong): &(&str, &str)| text.replace(right, wrong);
-        golden(name, exchanges.iter().fold(RIGHT.to_string(), exchange));
+    for (name, replacements) in HABITS {
+        let apply_replacement =
+            |text: String, (right, wrong): &(&str, &str)| text.replace(right, wrong);
+        golden(
+            name,
+            replacements
+                .iter()
+                .fold(RIGHT.to_string(), apply_replacement),
+        );
     }
 }
 
 #[test]
 fn what_goes_wrong_only_in_runs_has_a_place_and_the_steps_to_it() {
-    for (name, register, does) in FAULTS {
+    for (name, register, statement) in FAULTS {
         let protocol = format!(
             "record answered(is_so)\nrole client\n    asked = no or yes\n    action ask by hand\n        \
              when asked = no\n        asked = yes\n        send request() to servers\n    \
              on answer(v) from s\n        say \"{{s}} answers {{v}}.\"\nrole server\n    {register}\n    \
-             on request() from c\n        {does}\n        send answer(1) to c\n\
+             on request() from c\n        {statement}\n        send answer(1) to c\n\
              search every order of 1 client, 1 server\n"
         );
         golden(name, protocol);
@@ -846,43 +852,43 @@ fn every_mistake_in_a_whole_protocol_has_a_place_and_a_remedy() {
 
 #[test]
 fn what_is_too_much_has_a_place_and_a_remedy() {
-    let many =
+    let repeat_lines =
         |count: usize, one: &dyn Fn(usize) -> String| (0..count).map(one).collect::<String>();
-    let under = |lines: &str| format!("role one\n    done = 0\n{lines}");
+    let in_role = |lines: &str| format!("role one\n    done = 0\n{lines}");
     for (name, protocol) in [
         (
             "too-many-registers",
-            under(&many(64, &|nth| format!("    r{nth} = 0\n"))),
+            in_role(&repeat_lines(64, &|index| format!("    r{index} = 0\n"))),
         ),
         (
             "too-many-rules",
-            under(&many(65, &|_| {
+            in_role(&repeat_lines(65, &|_| {
                 "    on restart\n        done = 1\n".to_string()
             })),
         ),
         (
             "too-many-words",
-            under(&many(29, &|nth| {
-                let words: Vec<String> = (0..9).map(|word| format!("w{nth}_{word}")).collect();
-                format!("    r{nth} = {}\n", words.join(" or "))
+            in_role(&repeat_lines(29, &|index| {
+                let words: Vec<String> = (0..9).map(|word| format!("w{index}_{word}")).collect();
+                format!("    r{index} = {}\n", words.join(" or "))
             })),
         ),
         (
             "too-many-messages",
-            under("    on restart\n")
-                + &many(65, &|nth| format!("        send m{nth}() to self\n")),
+            in_role("    on restart\n")
+                + &repeat_lines(65, &|index| format!("        send m{index}() to self\n")),
         ),
         (
             "too-many-lines",
-            under(&many(2_000, &|_| "    # Nothing.\n".to_string())),
+            in_role(&repeat_lines(2_000, &|_| "    # Nothing.\n".to_string())),
         ),
         (
             "too-long-line",
-            under(&format!("    # {}\n", "Nothing. ".repeat(45))),
+            in_role(&format!("    # {}\n", "Nothing. ".repeat(45))),
         ),
         (
             "too-many-bytes",
-            under(&many(1_000, &|_| {
+            in_role(&repeat_lines(1_000, &|_| {
                 format!("    # {}\n", "Nothing. ".repeat(12))
             })),
         ),

@@ -206,29 +206,36 @@ const MUTANTS: &[Mutant] = &[
 /// Runs the protocol's own searches, and returns what `synod build` would report.
 fn mistakes(program: Program) -> Diagnostics {
     let protocols = BTreeMap::from([("paxos".to_string(), Some(Arc::new(program)))]);
-    let mut found = Diagnostics::new();
+    let mut diagnostics = Diagnostics::new();
     verify(
         &protocols,
         &[],
         &mut ResultCache::default(),
         Searches::Now,
         &mut |_| ControlFlow::Continue(()),
-        &mut found,
+        &mut diagnostics,
     );
-    found
+    diagnostics
 }
 
 /// Checks that a mutant causes exactly one error. Prints the error and the time taken, visible with
 /// `--nocapture`.
 fn is_found(name: &str, program: Program) {
-    let begun = Instant::now();
-    let found = mistakes(program);
-    let seconds = begun.elapsed().as_secs_f64();
-    assert_eq!(found.len(), 1, "{name}: {found:#?}");
-    assert_eq!(found[0].severity, Severity::Mistake, "{name}: {found:#?}");
-    let help = found[0].help.as_deref().unwrap_or_default();
+    let started = Instant::now();
+    let diagnostics = mistakes(program);
+    let seconds = started.elapsed().as_secs_f64();
+    assert_eq!(diagnostics.len(), 1, "{name}: {diagnostics:#?}");
+    assert_eq!(
+        diagnostics[0].severity,
+        Severity::Mistake,
+        "{name}: {diagnostics:#?}"
+    );
+    let help = diagnostics[0].help.as_deref().unwrap_or_default();
     let how = help.lines().next().unwrap_or_default();
-    println!("{seconds:>6.2} s  {name}: {}: {how}", found[0].message);
+    println!(
+        "{seconds:>6.2} s  {name}: {}: {how}",
+        diagnostics[0].message
+    );
 }
 
 #[test]

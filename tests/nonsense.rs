@@ -40,44 +40,44 @@ fn no_text_panics_or_hangs_what_reads_and_runs_it() {
         .ok()
         .and_then(|cases| cases.parse().ok());
     let cases: u32 = cases.unwrap_or_else(|| sized(1_000, 4_000));
-    let mut read = 0;
+    let mut n_parsed = 0;
     for case in 0..cases {
-        let mut chance = Stream::new([case, 0, 0, 77]);
-        let text = text(&mut chance);
-        let mut found = Diagnostics::new();
-        let source = Source::read("p.protocol", text.as_bytes(), &mut found);
+        let mut rng = Stream::new([case, 0, 0, 77]);
+        let text = text(&mut rng);
+        let mut diagnostics = Diagnostics::new();
+        let source = Source::read("p.protocol", text.as_bytes(), &mut diagnostics);
         if let Ok(program) = protocol::read(&source) {
-            run(&Arc::new(program), &mut chance);
-            read += 1;
+            run(&Arc::new(program), &mut rng);
+            n_parsed += 1;
         }
     }
     // If the mutations broke almost every text, the simulation and the searches would go untested.
     assert!(
-        read > cases / 50,
-        "only {read} of {cases} can be run: too wild to be worth much"
+        n_parsed > cases / 50,
+        "only {n_parsed} of {cases} can be run: too wild to be worth much"
     );
 }
 
 /// Returns a random mutation of one of the shipped protocols.
-fn text(chance: &mut Stream) -> String {
-    let text = TEXTS[chance.below(TEXTS.len() as u32) as usize];
-    text_of(text, chance)
+fn text(rng: &mut Stream) -> String {
+    let text = TEXTS[rng.below(TEXTS.len() as u32) as usize];
+    text_of(text, rng)
 }
 
 /// Swaps, removes, duplicates, re-indents or changes up to four random lines.
-pub fn text_of(text: &str, chance: &mut Stream) -> String {
-    let below = |chance: &mut Stream, bound: usize| chance.below(bound as u32) as usize;
+pub fn text_of(text: &str, rng: &mut Stream) -> String {
+    let below = |rng: &mut Stream, bound: usize| rng.below(bound as u32) as usize;
     let mut lines: Vec<String> = text.lines().map(str::to_string).collect();
-    for _ in 0..below(chance, 5) {
-        let at = below(chance, lines.len());
-        let other = below(chance, lines.len());
-        match chance.below(7) {
-            0 => lines.swap(at, other),
-            1 => drop(lines.remove(at)),
-            2 => lines.insert(other, lines[at].clone()),
-            3 => lines[at].insert_str(0, "    "),
-            4 => lines[at] = lines[at].trim_start().to_string(),
-            _ => lines[at] = changed(&lines[at], chance),
+    for _ in 0..below(rng, 5) {
+        let index = below(rng, lines.len());
+        let other = below(rng, lines.len());
+        match rng.below(7) {
+            0 => lines.swap(index, other),
+            1 => drop(lines.remove(index)),
+            2 => lines.insert(other, lines[index].clone()),
+            3 => lines[index].insert_str(0, "    "),
+            4 => lines[index] = lines[index].trim_start().to_string(),
+            _ => lines[index] = changed(&lines[index], rng),
         }
         if lines.is_empty() {
             break;
@@ -86,25 +86,25 @@ pub fn text_of(text: &str, chance: &mut Stream) -> String {
     lines.join("\n")
 }
 
-fn changed(line: &str, chance: &mut Stream) -> String {
-    let pieces: Vec<&str> = PIECES.split(' ').collect();
+fn changed(line: &str, rng: &mut Stream) -> String {
+    let tokens: Vec<&str> = PIECES.split(' ').collect();
     let mut words: Vec<&str> = line.split_inclusive(' ').collect();
-    let at = chance.below(words.len().max(1) as u32) as usize;
-    let piece = pieces[chance.below(pieces.len() as u32) as usize];
-    match chance.below(3) {
-        0 if at < words.len() => words[at] = piece,
-        1 if at < words.len() => drop(words.remove(at)),
-        _ => words.insert(at, piece),
+    let index = rng.below(words.len().max(1) as u32) as usize;
+    let token = tokens[rng.below(tokens.len() as u32) as usize];
+    match rng.below(3) {
+        0 if index < words.len() => words[index] = token,
+        1 if index < words.len() => drop(words.remove(index)),
+        _ => words.insert(index, token),
     }
     words.concat()
 }
 
 /// Plays twelve random clicks, and for one program in twenty also runs two short searches.
-fn run(program: &Program, chance: &mut Stream) {
+fn run(program: &Program, rng: &mut Stream) {
     let cast: Vec<u8> = program
         .roles
         .iter()
-        .map(|_| 1 + chance.below(2) as u8)
+        .map(|_| 1 + rng.below(2) as u8)
         .collect();
     let limits = program.limits.iter().map(|(_, number)| *number).collect();
     let cluster = Cluster::new(&cast, limits);
@@ -115,22 +115,25 @@ fn run(program: &Program, chance: &mut Stream) {
     let Ok(start) = World::first(rules) else {
         return;
     };
-    let timing = Timing::drawn(chance.below(9));
-    let drive = if chance.below(2) == 0 {
+    let timing = Timing::drawn(rng.below(9));
+    let drive = if rng.below(2) == 0 {
         Drive::Step
     } else {
         Drive::Auto
     };
     let size = u32::from(cluster.size());
     let clicks: Vec<Click> = (0..12)
-        .map(|nth| {
-            let who = synod::protocol::value::ActorId(chance.below(size) as u8);
-            let act = match chance.below(6) {
-                0 => Act::Actor(Fault::Kill, who),
-                1 => Act::Actor(Fault::Restart, who),
-                _ => Act::Act(who),
+        .map(|index| {
+            let actor = synod::protocol::value::ActorId(rng.below(size) as u8);
+            let act = match rng.below(6) {
+                0 => Act::Actor(Fault::Kill, actor),
+                1 => Act::Actor(Fault::Restart, actor),
+                _ => Act::Act(actor),
             };
-            Click { at: nth * 500, act }
+            Click {
+                at: index * 500,
+                act,
+            }
         })
         .collect();
     let (has_waits, told, is_varied) = (true, None, true);
@@ -144,7 +147,7 @@ fn run(program: &Program, chance: &mut Stream) {
         is_varied,
     };
     let _ = play(stage, &clicks, Until::Rest);
-    let question = Question {
+    let spec = Question {
         rules,
         start: start.clone(),
         drive,
@@ -165,11 +168,9 @@ fn run(program: &Program, chance: &mut Stream) {
         endless: usize::MAX,
         threads: 1,
     };
-    if chance.below(20) == 0 {
-        let _ = breadth::search(&question, bounds, &mut |_, _| ControlFlow::Continue(()));
-        let _ = random::search(&question, 1, 2, bounds, &mut |_, _| {
-            ControlFlow::Continue(())
-        });
+    if rng.below(20) == 0 {
+        let _ = breadth::search(&spec, bounds, &mut |_, _| ControlFlow::Continue(()));
+        let _ = random::search(&spec, 1, 2, bounds, &mut |_, _| ControlFlow::Continue(()));
     }
 }
 
@@ -178,8 +179,8 @@ fn run(program: &Program, chance: &mut Stream) {
 #[test]
 fn a_message_under_way_any_number_of_times_is_counted() {
     let text = "role client\n    sent = no or yes\n    action ask by hand\n        when sent = no\n        sent = yes\n        send tick() to self\n    on tick() from c\n        send tick() to self\n        send tick() to self\n";
-    let mut found = Diagnostics::new();
-    let source = Source::read("p.protocol", text.as_bytes(), &mut found);
+    let mut diagnostics = Diagnostics::new();
+    let source = Source::read("p.protocol", text.as_bytes(), &mut diagnostics);
     let program = protocol::read(&source).expect("it can be read");
     let cluster = Cluster::new(&[1], Vec::new());
     let rules = Rules {
@@ -187,7 +188,7 @@ fn a_message_under_way_any_number_of_times_is_counted() {
         cluster: &cluster,
     };
     let start = World::first(rules).expect("it has first values");
-    let question = Question {
+    let spec = Question {
         rules,
         start,
         drive: Drive::Step,
@@ -202,6 +203,6 @@ fn a_message_under_way_any_number_of_times_is_counted() {
         endless: usize::MAX,
         threads: 1,
     };
-    let report = breadth::search(&question, bounds, &mut |_, _| ControlFlow::Continue(()));
+    let report = breadth::search(&spec, bounds, &mut |_, _| ControlFlow::Continue(()));
     assert!(!report.complete && report.broken.is_none() && report.states > 900);
 }

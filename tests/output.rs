@@ -204,7 +204,7 @@ fn a_second_build_waits_and_says_so() {
     let folder = deck();
     let dist = folder.path().join("dist");
     fs::create_dir(&dist).expect("it is new");
-    for (arguments, told) in [(&["build"][..], true), (&["-q"], false)] {
+    for (arguments, prints_notice) in [(&["build"][..], true), (&["-q"], false)] {
         let lock = fs::File::open(&dist).expect("it is there");
         lock.lock().expect("it is free");
         let mut second = command(folder.path(), arguments)
@@ -214,7 +214,7 @@ fn a_second_build_waits_and_says_so() {
             .expect("it starts");
         let mut line = String::new();
         let mut err = BufReader::new(second.stderr.take().expect("it is piped"));
-        if told {
+        if prints_notice {
             err.read_line(&mut line).expect("it is text");
             assert_eq!(line, "waiting for another command that writes to `dist`…\n");
             assert!(!dist.join("1.html").exists());

@@ -248,13 +248,13 @@ fn no_page_of_our_deck_is_heavy() {
 
 /// Asserts that every page of a single slide is below 65 KiB after gzip, so that it loads quickly
 /// even on a phone.
-pub fn no_page_is_heavy(deck: &str, site: &Site) {
+pub fn no_page_is_heavy(deck_name: &str, site: &Site) {
     let has_all_slides = |name: &str| ["print.html", "deck.html"].contains(&name);
     for (name, bytes) in site.all_bytes().filter(|(name, _)| !has_all_slides(name)) {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
         let compressed = encoder.write_all(&bytes).and_then(|()| encoder.finish());
         let size = compressed.expect("writing to memory cannot fail").len();
-        assert!(size < 65 << 10, "{deck}, {name}: {size} bytes");
+        assert!(size < 65 << 10, "{deck_name}, {name}: {size} bytes");
     }
 }
 
@@ -393,7 +393,7 @@ fn the_deck_we_ship_has_no_mistakes_and_a_picture_on_every_slide() {
 /// Texts are shown and never executed, so scripts must not use anything that parses text as markup.
 #[test]
 fn no_script_makes_markup_of_texts() {
-    let ways = [
+    let html_sinks = [
         "innerHTML",
         "outerHTML",
         "insertAdjacentHTML",
@@ -407,8 +407,8 @@ fn no_script_makes_markup_of_texts() {
     let scripts = files.iter().filter(|(path, _)| path.ends_with(".js"));
     let scripts = scripts.map(|(path, source)| (path.as_str(), source.text.as_str()));
     for (path, text) in scripts.chain([("live.js", live)]) {
-        for way in ways {
-            assert!(!text.contains(way), "{path} has {way}");
+        for sink in html_sinks {
+            assert!(!text.contains(sink), "{path} has {sink}");
         }
     }
 }
@@ -453,19 +453,20 @@ fn data_in_a_page_has_no_sign_that_begins_a_tag() {
 fn a_template_without_a_policy_is_told() {
     let table = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t0\t1\n");
     let head = include_str!("../templates/partials/head.html");
-    let lacking: String = head
+    let head_without_policy: String = head
         .lines()
         .filter(|line| !line.contains("Security"))
         .map(|line| format!("{line}\n"))
         .collect();
     let mut deck = inputs(table.as_bytes(), "");
-    deck.templates
-        .files
-        .insert("partials/head.html".to_string(), lacking.into_bytes());
+    deck.templates.files.insert(
+        "partials/head.html".to_string(),
+        head_without_policy.into_bytes(),
+    );
     let (site, messages) = build(&deck);
     assert!(site.is_some(), "{messages}");
-    let told = "pages made with this template have no content security policy";
-    assert_eq!(messages.matches(told).count(), 1, "{messages}");
+    let warning = "pages made with this template have no content security policy";
+    assert_eq!(messages.matches(warning).count(), 1, "{messages}");
     assert!(
         messages.contains("templates/partials/head.html:1:1"),
         "{messages}"
@@ -478,7 +479,7 @@ fn a_template_without_a_policy_is_told() {
         .files
         .insert("overview.html".to_string(), own.into());
     let (_, messages) = build(&deck);
-    assert_eq!(messages.matches(told).count(), 1, "{messages}");
+    assert_eq!(messages.matches(warning).count(), 1, "{messages}");
     assert!(
         messages.contains("templates/overview.html:1:1"),
         "{messages}"

@@ -33,11 +33,11 @@ fn on_slide<'s>(scenes: impl IntoIterator<Item = &'s Scene>, slide: u32) -> &'s 
 }
 
 /// Plays the run of a link to its end.
-fn run(play: &Play, run: &str) -> Timeline {
-    let (seed, clicks) = link::read(run).expect("it is a link");
+fn run(play: &Play, encoded_run: &str) -> Timeline {
+    let (seed, clicks) = link::read(encoded_run).expect("it is a link");
     assert!(
         clicks.iter().all(|click| link::is_allowed(play, click)),
-        "{run}"
+        "{encoded_run}"
     );
     timeline::play(play.stage(seed), &clicks, Until::Rest).expect("it plays")
 }
@@ -64,11 +64,16 @@ fn held(play: &Play, world: &World, role: &str, register: &str) -> Vec<String> {
 /// Plays `initial_clicks`, and crashes the current leader at each of `crash_times_ms`. A leader is
 /// a server with `leader_state` in a register. With several crashes, each leader restarts after ten
 /// seconds, so that a majority remains.
-fn without_leaders(play: &Play, first: &[Click], leads: &str, moments: &[u32]) -> Timeline {
+fn without_leaders(
+    play: &Play,
+    initial_clicks: &[Click],
+    leader_state: &str,
+    crash_times_ms: &[u32],
+) -> Timeline {
     let stage = play.stage(0);
     let role = play.program.role("server").expect("servers lead");
-    let mut clicks = first.to_vec();
-    for at in moments {
+    let mut clicks = initial_clicks.to_vec();
+    for at in crash_times_ms {
         let now = timeline::play(stage, &clicks, Until::Time(*at))
             .expect("it plays")
             .world;
@@ -77,21 +82,25 @@ fn without_leaders(play: &Play, first: &[Click], leads: &str, moments: &[u32]) -
             let holds = registers
                 .iter()
                 .map(|it| show::raw(&play.program, &play.cluster, it));
-            now.actors[usize::from(server.0)].alive && holds.into_iter().any(|it| it == leads)
+            now.actors[usize::from(server.0)].alive
+                && holds.into_iter().any(|it| it == leader_state)
         });
         let Some(leader) = leader else { continue };
         clicks.push(Click {
             at: *at,
             act: Act::Actor(Fault::Kill, leader),
         });
-        if moments.len() > 1 {
+        if crash_times_ms.len() > 1 {
             clicks.push(Click {
                 at: at + 10_000,
                 act: Act::Actor(Fault::Restart, leader),
             });
         }
     }
-    assert!(clicks.len() > first.len(), "nobody led at {moments:?}");
+    assert!(
+        clicks.len() > initial_clicks.len(),
+        "nobody led at {crash_times_ms:?}"
+    );
     timeline::play(stage, &clicks, Until::Rest).expect("it plays")
 }
 

@@ -79,7 +79,7 @@ pub fn explore(program: &Program, cast: &[u8], faults: Faults, reduced: bool) ->
     };
     let start = World::first(rules).expect("it has first values");
     let (drive, possibles) = (Drive::Step, false);
-    let question = Question {
+    let spec = Question {
         rules,
         start,
         drive,
@@ -88,7 +88,7 @@ pub fn explore(program: &Program, cast: &[u8], faults: Faults, reduced: bool) ->
         possibles,
         reduced,
     };
-    breadth::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
+    breadth::search(&spec, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
 }
 
 impl Search {
@@ -99,7 +99,7 @@ impl Search {
             program,
             cluster: &cluster,
         };
-        let question = Question {
+        let spec = Question {
             rules,
             start: World::first(rules).expect("it has first values"),
             drive: Drive::Step,
@@ -115,24 +115,24 @@ impl Search {
             reduced: self.reduced,
         };
         let report = match self.walks {
-            0 => breadth::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(())),
-            walks => random::search(&question, 1, walks, BOUNDS, &mut |_, _| {
+            0 => breadth::search(&spec, BOUNDS, &mut |_, _| ControlFlow::Continue(())),
+            walks => random::search(&spec, 1, walks, BOUNDS, &mut |_, _| {
                 ControlFlow::Continue(())
             }),
         };
         let replays = report.broken.as_ref().is_none_or(|it| {
             matches!(it.violation, Violation::Error(_))
-                || counterexample::goes_wrong(&question, &it.violation, &it.moves)
+                || counterexample::goes_wrong(&spec, &it.violation, &it.moves)
         });
         (report, replays)
     }
 }
 
 pub fn read(text: &str) -> Program {
-    let mut found = Diagnostics::new();
-    let source = Source::read("paxos.protocol", text.as_bytes(), &mut found);
+    let mut diagnostics = Diagnostics::new();
+    let source = Source::read("paxos.protocol", text.as_bytes(), &mut diagnostics);
     let program = synod::protocol::read(&source);
-    program.unwrap_or_else(|found| panic!("{}", report::render(&found)))
+    program.unwrap_or_else(|diagnostics| panic!("{}", report::render(&diagnostics)))
 }
 
 fn shipped(name: &str) -> Program {
@@ -188,19 +188,19 @@ fn reductions_change_no_verdict() {
 }
 
 /// Returns the outcomes of random walks that start with `n_dead` of `n_acceptors` acceptors down.
-fn outcomes(program: &Program, acceptors: u8, dead: usize, tries: i32) -> Vec<String> {
+fn outcomes(program: &Program, acceptors: u8, n_dead: usize, tries: i32) -> Vec<String> {
     let cluster = Cluster::new(&[2, 3, acceptors, 1], vec![tries]);
     let rules = Rules {
         program,
         cluster: &cluster,
     };
     let mut start = World::first(rules).expect("it has first values");
-    for acceptor in cluster.of(RoleId(2)).take(dead) {
+    for acceptor in cluster.of(RoleId(2)).take(n_dead) {
         start
             .apply(rules, Step::Actor(Fault::Kill, acceptor))
             .expect("a crash asks for nothing");
     }
-    let question = Question {
+    let spec = Question {
         rules,
         start,
         drive: Drive::Step,
@@ -212,12 +212,12 @@ fn outcomes(program: &Program, acceptors: u8, dead: usize, tries: i32) -> Vec<St
         possibles: false,
         reduced: false,
     };
-    let report = random::search(&question, 1, 3_000, BOUNDS, &mut |_, _| {
+    let report = random::search(&spec, 1, 3_000, BOUNDS, &mut |_, _| {
         ControlFlow::Continue(())
     });
     assert_eq!(
         report.broken, None,
-        "{acceptors} acceptors, {dead} of them dead"
+        "{acceptors} acceptors, {n_dead} of them dead"
     );
     report.outcomes.into_keys().collect()
 }
@@ -294,18 +294,18 @@ fn quick_claims_are_the_claims() {
             program: &program,
             cluster: &cluster,
         };
-        let mut judged = 0;
+        let mut n_compared = 0;
         for seed in 0..40 {
-            let mut chance = Stream::new([seed, 0, 0, 5]);
+            let mut rng = Stream::new([seed, 0, 0, 5]);
             let mut world = World::first(rules).expect("it has first values");
             for _ in 0..120 {
-                let actor = ActorId(chance.below(u32::from(cluster.size())) as u8);
+                let actor = ActorId(rng.below(u32::from(cluster.size())) as u8);
                 let flying = u32::try_from(world.flying.len()).expect("few");
-                let step = match chance.below(10) {
+                let step = match rng.below(10) {
                     0 => Step::Actor(Fault::Kill, actor),
                     1 | 2 => Step::Actor(Fault::Restart, actor),
                     3..=6 if flying > 0 => {
-                        Step::Deliver(world.flying[chance.below(flying) as usize].id)
+                        Step::Deliver(world.flying[rng.below(flying) as usize].id)
                     }
                     _ => Step::Act(actor),
                 };
@@ -323,7 +323,7 @@ fn quick_claims_are_the_claims() {
                     .iter()
                     .enumerate()
                     .filter(|(_, actor)| actor.alive);
-                let alive = living.fold(0, |alive, (nth, _)| alive | 1 << nth);
+                let alive = living.fold(0, |alive, (index, _)| alive | 1 << index);
                 let view = View {
                     cluster: &cluster,
                     everyone: &everyone,
@@ -331,20 +331,24 @@ fn quick_claims_are_the_claims() {
                 };
                 let is_truth = |it: &&Claim| it.never().is_none();
                 for claim in program.claims.iter().filter(is_truth) {
-                    let quick = Compiled::of(&claim.condition.body, &cluster);
-                    let Some(quick) = quick.and_then(|quick| view.value(&quick, &mut [0; 8]))
+                    let compiled = Compiled::of(&claim.condition.body, &cluster);
+                    let Some(compiled) =
+                        compiled.and_then(|compiled| view.value(&compiled, &mut [0; 8]))
                     else {
                         continue;
                     };
                     let holds =
                         claims::holds_in(rules, &claim.condition, &world).expect("no faults");
-                    assert_eq!(quick == 1, holds, "{name}: {}", claim.name);
-                    judged += 1;
+                    assert_eq!(compiled == 1, holds, "{name}: {}", claim.name);
+                    n_compared += 1;
                 }
             }
         }
         // Claims about logs are not compiled.
-        assert!(judged > 1_000 || name != "paxos", "{name}: {judged}");
+        assert!(
+            n_compared > 1_000 || name != "paxos",
+            "{name}: {n_compared}"
+        );
     }
 }
 

@@ -198,14 +198,14 @@ fn deck_of(name: &str) -> Inputs {
 /// run, and a protocol that violates one of its claims.
 #[test]
 fn published_decks_are_short_and_show_why_each_rule_is_needed() {
-    for (name, most) in DECKS {
+    for (name, lines_max) in DECKS {
         let deck = deck_of(name);
         let (mut labels, mut shown) = (BTreeSet::new(), BTreeSet::new());
         for (file, text) in &deck.content.files {
             if file.ends_with(".protocol") {
                 let text = std::str::from_utf8(text).expect("it is text");
                 assert!(text.starts_with("# "), "{name} names its publication");
-                assert!(lines(text) <= most, "{name} has {} lines", lines(text));
+                assert!(lines(text) <= lines_max, "{name} has {} lines", lines(text));
                 labels.extend(read(text).labels);
             }
         }
@@ -229,16 +229,16 @@ fn published_decks_are_short_and_show_why_each_rule_is_needed() {
 /// Runs the searches of a protocol, and returns the diagnostics as plain text.
 fn messages(program: Program) -> String {
     let protocols = BTreeMap::from([("it".to_string(), Some(Arc::new(program)))]);
-    let mut found = Diagnostics::new();
+    let mut diagnostics = Diagnostics::new();
     verify(
         &protocols,
         &[],
         &mut ResultCache::default(),
         Searches::Now,
         &mut |_| ControlFlow::Continue(()),
-        &mut found,
+        &mut diagnostics,
     );
-    anstream::adapter::strip_str(&report::render(&found)).to_string()
+    anstream::adapter::strip_str(&report::render(&diagnostics)).to_string()
 }
 
 /// Parses a protocol without its goals, and with `search` in place of its own searches.
@@ -253,8 +253,8 @@ fn with_search(text: &str, search: &str) -> Program {
 
 #[test]
 fn published_protocols_are_short_and_hold() {
-    for (name, text, most) in TEXTS {
-        assert!(lines(text) <= most, "{name} has {} lines", lines(text));
+    for (name, text, lines_max) in TEXTS {
+        assert!(lines(text) <= lines_max, "{name} has {} lines", lines(text));
         assert_eq!(messages(read(text)), "", "{name}");
     }
 }
@@ -270,10 +270,10 @@ fn every_labelled_line_of_a_published_protocol_is_needed() {
     let mut labels: BTreeSet<(String, String)> = labels.collect();
     for (name, label, search, claim) in NEEDED {
         let program = with_search(text(name), search);
-        let nth = program
+        let label_id = program
             .label(label)
             .unwrap_or_else(|| panic!("{name} has no @{label}"));
-        let found = messages(without(&program, &[nth]));
+        let found = messages(without(&program, &[label_id]));
         let expected = format!("error: `{claim}` ");
         assert!(
             found.contains(&expected),

@@ -42,21 +42,21 @@ fn actor(rules: Rules<'_>, role: &str, number: i32) -> ActorId {
 
 fn register<'w>(rules: Rules<'_>, world: &'w World, actor: ActorId, name: &str) -> &'w Value {
     let role = &rules.program.roles[rules.cluster.role(actor)];
-    let at = role
+    let index = role
         .registers
         .iter()
         .position(|register| register.name == name);
-    &world.actors[usize::from(actor.0)].registers[at.expect("there is such a register")]
+    &world.actors[usize::from(actor.0)].registers[index.expect("there is such a register")]
 }
 
 /// Plays the moves that a search found as a scripted story, as a slide does.
-fn told(question: &Question<'_>, moves: &[moves::Move]) -> Timeline {
+fn told(spec: &Question<'_>, moves: &[moves::Move]) -> Timeline {
     let Question {
         rules,
         start,
         drive,
         ..
-    } = question;
+    } = spec;
     let steps = moves::replay(*rules, &mut start.clone(), moves, *drive).expect("it happened");
     let beat = Untold {
         steps: &steps,
@@ -88,17 +88,17 @@ fn told(question: &Question<'_>, moves: &[moves::Move]) -> Timeline {
 
 /// Returns whether a claim holds after the moves have been serialised, parsed and played as a
 /// story.
-fn shown(question: &Question<'_>, moves: &[moves::Move], claim: ClaimId) -> bool {
+fn shown(spec: &Question<'_>, moves: &[moves::Move], claim: ClaimId) -> bool {
     let Question {
         rules,
         start,
         drive,
         ..
-    } = question;
-    let written = moves::written(*rules, start, *drive, moves).expect("it can be written");
-    let again = moves::read(*rules, start, *drive, &written).expect("it can be read");
+    } = spec;
+    let serialized = moves::written(*rules, start, *drive, moves).expect("it can be written");
+    let parsed = moves::read(*rules, start, *drive, &serialized).expect("it can be read");
     let rules = *rules;
-    let timeline = told(question, &again);
+    let timeline = told(spec, &parsed);
     claims::holds_in(
         rules,
         &rules.program.claims[claim].condition,
@@ -475,7 +475,7 @@ fn without_acceptors(program: &Program, votes_first: bool) -> Finding {
         }
     }
     let start = timeline.world;
-    let question = Question {
+    let spec = Question {
         rules,
         start,
         drive: Drive::Auto,
@@ -487,7 +487,7 @@ fn without_acceptors(program: &Program, votes_first: bool) -> Finding {
         possibles: false,
         reduced: true,
     };
-    breadth::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
+    breadth::search(&spec, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
 }
 
 #[test]

@@ -323,18 +323,18 @@ fn a_search_is_heard_of_while_it_judges() {
         deck.content
             .files
             .insert("scenes.toml".to_string(), Vec::new());
-        let mut heard = 0;
-        let mut hear = |done: Progress<'_>| {
-            heard += u32::from(matches!(done, Progress::Searches(News::Search { .. })));
-            if heard == 4 {
+        let mut n_reports = 0;
+        let mut on_progress = |done: Progress<'_>| {
+            n_reports += u32::from(matches!(done, Progress::Searches(News::Search { .. })));
+            if n_reports == 4 {
                 ControlFlow::Break(())
             } else {
                 ControlFlow::Continue(())
             }
         };
         let mut found = synod::diagnostic::Diagnostics::new();
-        let content = site::read_content(&deck, &mut hear, &mut found);
-        assert_eq!((heard, content.unsearched), (4, 1), "{search}");
+        let content = site::read_content(&deck, &mut on_progress, &mut found);
+        assert_eq!((n_reports, content.unsearched), (4, 1), "{search}");
     }
 }
 
@@ -1073,7 +1073,7 @@ search every order of 1 client, 1 server{search}
 
 /// Returns a protocol with a lock that expires after 5,000 ms. `hold_ms` is the range of time for
 /// which clients hold it.
-fn lease(lets_go: &str, search: &str) -> String {
+fn lease(hold_ms: &str, search: &str) -> String {
     format!(
         "role client outside
     phase = idle or waiting or holding or done
@@ -1083,7 +1083,7 @@ fn lease(lets_go: &str, search: &str) -> String {
         send ask() to locks
     on grant() from l
         phase = holding
-    action let_go after {lets_go}
+    action let_go after {hold_ms}
         when phase = holding
         phase = done
 role lock

@@ -36,10 +36,12 @@ fn a_table_means_the_same_whichever_program_saved_it() {
 }
 
 /// Returns a deck whose only table is this file.
-pub fn saved_as(name: &str, table: &[u8]) -> Inputs {
+pub fn saved_as(file_name: &str, table: &[u8]) -> Inputs {
     let mut deck = inputs(b"", "");
     deck.content.files.remove("slides.tsv");
-    deck.content.files.insert(name.to_string(), table.to_vec());
+    deck.content
+        .files
+        .insert(file_name.to_string(), table.to_vec());
     deck
 }
 
@@ -554,7 +556,7 @@ fn tables_that_synod_writes_can_be_opened_in_excel() {
 /// Windows hides file extensions, so what looks like `slides.tsv` may be `slides.tsv.txt`.
 #[test]
 fn a_file_with_nearly_the_right_name_is_found() {
-    for (there, needed, expected) in [
+    for (actual_name, expected_name, expected) in [
         (
             "slides.tsv.txt",
             "slides.tsv",
@@ -603,9 +605,9 @@ fn a_file_with_nearly_the_right_name_is_found() {
         let folder = TempDir::new().expect("a folder can be made");
         assert!(synod(folder.path(), &["new", "-q", "."]).status.success());
         let content = folder.path().join("content");
-        fs::rename(content.join(needed), content.join(there)).expect("it is there");
+        fs::rename(content.join(expected_name), content.join(actual_name)).expect("it is there");
         let (_, messages) = said(&synod(folder.path(), &["-q"]));
-        assert!(messages.contains(expected), "{there}: {messages}");
+        assert!(messages.contains(expected), "{actual_name}: {messages}");
     }
 }
 

@@ -174,14 +174,15 @@ fn a_translated_story_is_the_same_run() {
 }
 
 /// Builds a Paxos scene with the given keys. Its two proposers have requests from the start.
-fn election(scene: &str) -> Play {
+fn election(scene_toml: &str) -> Play {
     let paxos = file("lessons/paxos-without/protocols/paxos.protocol");
     let cast = "cast = { proposer = 2, acceptor = 3, learner = 1 }";
-    let scene = format!("[scene.it]\nslides = [0]\nprotocol = \"paxos\"\n{cast}\n{scene}");
-    let mut scenes = foretold::read("en", &[("paxos", paxos)], scene.as_bytes());
+    let scene_toml =
+        format!("[scene.it]\nslides = [0]\nprotocol = \"paxos\"\n{cast}\n{scene_toml}");
+    let mut scenes = foretold::read("en", &[("paxos", paxos)], scene_toml.as_bytes());
     scenes
         .remove("it")
-        .and_then(|scene| scene.play)
+        .and_then(|scene_toml| scene_toml.play)
         .expect("it plays")
 }
 

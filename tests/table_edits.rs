@@ -62,8 +62,8 @@ fn in_workbook(rows: &str) -> Inputs {
 }
 
 /// Like `xlsx_deck`, with columns after `title` and `subtitle`.
-fn with_columns(more: &[&str], rows: &str) -> Inputs {
-    let rows = row(1, &[&["title", "subtitle"], more].concat()) + rows;
+fn with_columns(extra_columns: &[&str], rows: &str) -> Inputs {
+    let rows = row(1, &[&["title", "subtitle"], extra_columns].concat()) + rows;
     saved_as("slides.xlsx", &workbook(&[("My slides", &rows)]))
 }
 
@@ -102,12 +102,12 @@ fn add(deck: &mut Inputs, path: &str, xml: &str) {
 }
 
 /// Declares a range in the first two columns as an Excel table.
-fn add_table(deck: &mut Inputs, cells: &str) {
+fn add_table(deck: &mut Inputs, range: &str) {
     let link = "<Relationships><Relationship Id='t' Type='x/table' Target='../tables/1.xml'/>\
                 </Relationships>";
     add(deck, "xl/worksheets/_rels/1.xml.rels", link);
     let table = format!(
-        "<table displayName='Slides' ref='{cells}'><autoFilter ref='{cells}'/>\
+        "<table displayName='Slides' ref='{range}'><autoFilter ref='{range}'/>\
          <tableColumns count='2'><tableColumn id='1' name='title'/>\
          <tableColumn id='2' name='subtitle'/></tableColumns></table>"
     );

@@ -49,13 +49,13 @@ pub fn text(name: &str) -> &'static str {
 #[test]
 #[ignore = "slow: tests/run full"]
 fn protocols_of_textbooks_are_short_and_hold() {
-    for (name, text, most) in TEXTS {
-        let is_said = |line: &&str| {
+    for (name, text, lines_max) in TEXTS {
+        let is_code = |line: &&str| {
             let line = line.trim();
             !line.is_empty() && !line.starts_with('#') && !line.starts_with("search ")
         };
-        let lines = text.lines().filter(is_said).count();
-        assert!(lines <= most, "{name} has {lines} lines");
+        let lines = text.lines().filter(is_code).count();
+        assert!(lines <= lines_max, "{name} has {lines} lines");
         let mut deck = inputs(format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n").as_bytes(), "");
         deck.content.files.insert(
             format!("protocols/{name}.protocol"),
@@ -196,7 +196,7 @@ fn breaks(program: &Program) -> (bool, Finding) {
         cluster: &cluster,
     };
     let is_timed = matches!(search.runs, Runs::Timed(_));
-    let question = Question {
+    let spec = Question {
         rules,
         start: World::first(rules).expect("it has first values"),
         drive: if is_timed { Drive::Auto } else { Drive::Step },
@@ -213,9 +213,9 @@ fn breaks(program: &Program) -> (bool, Finding) {
     };
     let progress = &mut |_, _| ControlFlow::Continue(());
     let report = match search.runs {
-        Runs::Every => breadth::search(&question, BOUNDS, progress),
-        Runs::Orders(number) => random::search(&question, 1, number, BOUNDS, progress),
-        Runs::Timed(runs) => timed::search(&question, 1, runs, BOUNDS, progress),
+        Runs::Every => breadth::search(&spec, BOUNDS, progress),
+        Runs::Orders(number) => random::search(&spec, 1, number, BOUNDS, progress),
+        Runs::Timed(runs) => timed::search(&spec, 1, runs, BOUNDS, progress),
     };
     let violation = report.broken.as_ref().map(|it| &it.violation);
     (matches!(violation, Some(Violation::Claim(_))), report)
@@ -271,12 +271,12 @@ const CRASH: &str = ", \"kill server 2\"";
 
 /// Reads a deck with the scene of figure 8, searched up to `states_max` states. Returns its content
 /// and the diagnostics.
-fn figure_8(crash: &str, more: &str, states: u32) -> (Content, String) {
+fn figure_8(extra_click: &str, extra_keys: &str, states_max: u32) -> (Content, String) {
     let scene = FIGURE_8
-        .replace("CRASH", crash)
-        .replace("STATES", &states.to_string());
+        .replace("CRASH", extra_click)
+        .replace("STATES", &states_max.to_string());
     let slides = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n");
-    let mut deck = inputs(slides.as_bytes(), &format!("{scene}{more}"));
+    let mut deck = inputs(slides.as_bytes(), &format!("{scene}{extra_keys}"));
     let raft = text("raft")
         .lines()
         .filter(|line| !line.starts_with("search "));
@@ -287,17 +287,17 @@ fn figure_8(crash: &str, more: &str, states: u32) -> (Content, String) {
     deck.content
         .files
         .insert("protocols/raft.protocol".to_string(), raft);
-    let mut found = Diagnostics::new();
-    let content = site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut found);
+    let mut diagnostics = Diagnostics::new();
+    let content = site::read_content(&deck, &mut |_| ControlFlow::Continue(()), &mut diagnostics);
     (
         content,
-        anstream::adapter::strip_str(&report::render(&found)).to_string(),
+        anstream::adapter::strip_str(&report::render(&diagnostics)).to_string(),
     )
 }
 
 /// Searches every order from the opening of the scene.
 fn searched(play: &Play, program: &Program) -> Finding {
-    let question = Question {
+    let spec = Question {
         rules: Rules {
             program,
             cluster: &play.cluster,
@@ -313,7 +313,7 @@ fn searched(play: &Play, program: &Program) -> Finding {
         possibles: false,
         reduced: true,
     };
-    breadth::search(&question, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
+    breadth::search(&spec, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
 }
 
 /// Replays moves from the opening of the scene, and returns what the protocol says about them.
@@ -330,8 +330,8 @@ fn told(play: &Play, moves: &[Move]) -> Vec<String> {
         .collect()
 }
 
-fn says(said: &[String], words: &str) -> bool {
-    said.iter().any(|it| it == words)
+fn says(sentences: &[String], sentence: &str) -> bool {
+    sentences.iter().any(|it| it == sentence)
 }
 
 /// (c) and (d): server 1 restarts, leads in term 3, replicates its old entry to a majority, and

@@ -108,7 +108,7 @@ impl Case {
             program,
             cluster: &cluster,
         };
-        let question = Question {
+        let spec = Question {
             rules,
             start: World::first(rules).expect("it has first values"),
             drive: Drive::Step,
@@ -129,7 +129,7 @@ impl Case {
             endless: usize::MAX,
             threads: 2,
         };
-        let report = breadth::search(&question, bounds, &mut |_, _| {
+        let report = breadth::search(&spec, bounds, &mut |_, _| {
             std::ops::ControlFlow::Continue(())
         });
         match report.broken.map(|broken| broken.violation) {
@@ -198,8 +198,8 @@ fn tlc(folder: &Path, config: &str, module: &str) -> Verdict {
 }
 
 /// Parses the verdict in TLC's output.
-fn verdict(said: &str) -> Verdict {
-    for line in said.lines() {
+fn verdict(output: &str) -> Verdict {
+    for line in output.lines() {
         let broken = ["Error: Invariant ", "Error: Action property "]
             .iter()
             .find_map(|start| line.strip_prefix(start)?.strip_suffix(" is violated."));
@@ -207,22 +207,22 @@ fn verdict(said: &str) -> Verdict {
             return Verdict::Breaks(name.to_string());
         }
     }
-    if said.contains("Error: TLC threw an unexpected exception.")
-        && said.contains("The error occurred when TLC was evaluating the nested")
+    if output.contains("Error: TLC threw an unexpected exception.")
+        && output.contains("The error occurred when TLC was evaluating the nested")
     {
         return Verdict::Fails;
     }
-    let states = said.lines().rev().find_map(|line| {
+    let states = output.lines().rev().find_map(|line| {
         let (_, rest) = line.split_once(" states generated, ")?;
         rest.strip_suffix(" distinct states found, 0 states left on queue.")?
             .parse()
             .ok()
     });
-    let is_complete = said.contains("Model checking completed. No error has been found.");
+    let is_complete = output.contains("Model checking completed. No error has been found.");
     Verdict::Holds(
         states
             .filter(|_| is_complete)
-            .unwrap_or_else(|| panic!("{said}")),
+            .unwrap_or_else(|| panic!("{output}")),
     )
 }
 
@@ -620,7 +620,7 @@ fn happens(case: Case, program: &Program, losses: Losses) -> (bool, bool) {
         ..Faults::default()
     };
     let start = World::first(rules).expect("it has first values");
-    let question = Question {
+    let spec = Question {
         rules,
         start,
         drive: Drive::Step,
@@ -635,8 +635,8 @@ fn happens(case: Case, program: &Program, losses: Losses) -> (bool, bool) {
         endless: usize::MAX,
         threads: 2,
     };
-    let goes_on = &mut |_, _| std::ops::ControlFlow::Continue(());
-    let ours = eventually::search(&question, fair_losses, bounds, goes_on);
+    let on_progress = &mut |_, _| std::ops::ControlFlow::Continue(());
+    let ours = eventually::search(&spec, fair_losses, bounds, on_progress);
     let mut program = program.clone();
     program.searches = vec![Search {
         losses,
@@ -657,15 +657,15 @@ fn happens(case: Case, program: &Program, losses: Losses) -> (bool, bool) {
         "it.tla",
     ]);
     let output = output.output().expect("Java is installed by tests/run");
-    let said = String::from_utf8_lossy(&output.stdout);
-    let is_broken = said.contains("Error: Temporal properties were violated.");
-    let is_kept = said.contains("Model checking completed. No error has been found.");
-    assert!(is_broken != is_kept, "{said}");
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    let is_broken = stdout.contains("Error: Temporal properties were violated.");
+    let holds = stdout.contains("Model checking completed. No error has been found.");
+    assert!(is_broken != holds, "{stdout}");
     assert!(
         ours.complete || ours.broken.is_some(),
         "there are few states"
     );
-    (ours.complete, is_kept)
+    (ours.complete, holds)
 }
 
 /// A server that may crash before or after it answers.
@@ -942,45 +942,45 @@ fn export_writes_a_module_and_a_configuration_for_each_search_in_every_order() {
 
 /// Generates a protocol from a seed. Its rules have nested loops, whose lines overwrite what
 /// earlier lines have assigned.
-fn loops(nth: u32) -> String {
+fn loops(seed: u32) -> String {
     let mut text = String::from(
         "role node\n    x = 0\n    t[node] = 0\n    u[node] = 0\n    s = {}\n\n    action go\n        \
          when x = 0 or some k in nodes: t[k] > x\n        x = 1\n",
     );
-    let mut chance = Stream::new([nth, 0, 0, 21]);
-    lines(&mut chance, &mut Vec::new(), &mut text);
+    let mut rng = Stream::new([seed, 0, 0, 21]);
+    lines(&mut rng, &mut Vec::new(), &mut text);
     text.push_str("\n    on told(v, w) from c\n        when v > x\n");
-    lines(&mut chance, &mut Vec::new(), &mut text);
+    lines(&mut rng, &mut Vec::new(), &mut text);
     text + "search every order of 2 nodes\n"
 }
 
 /// Appends random statements to `text`. `loop_variables` are those of the enclosing loops.
-fn lines(chance: &mut Stream, members: &mut Vec<&str>, text: &mut String) {
-    let indent = " ".repeat(8 + 4 * members.len());
-    for _ in 0..1 + chance.below(4) {
-        let one = members.last().copied().unwrap_or("self");
-        let line = match chance.below(9) {
-            0 => format!("t[{one}] = t[{one}] + 1"),
-            1 => format!("u[{one}] = u[{one}] + count(k5 in nodes: k5 in s)"),
-            2 => format!("add {one} to s"),
-            3 => format!("send told(x, s - {one}) to {one}"),
+fn lines(rng: &mut Stream, loop_variables: &mut Vec<&str>, text: &mut String) {
+    let indent = " ".repeat(8 + 4 * loop_variables.len());
+    for _ in 0..1 + rng.below(4) {
+        let actor = loop_variables.last().copied().unwrap_or("self");
+        let line = match rng.below(9) {
+            0 => format!("t[{actor}] = t[{actor}] + 1"),
+            1 => format!("u[{actor}] = u[{actor}] + count(k5 in nodes: k5 in s)"),
+            2 => format!("add {actor} to s"),
+            3 => format!("send told(x, s - {actor}) to {actor}"),
             4 => "send told(x, s) to nodes - self".to_string(),
-            5 if members.is_empty() => "s = nodes - self".to_string(),
-            6 if members.is_empty() => "x = x + sum(k in nodes: t[k])".to_string(),
+            5 if loop_variables.is_empty() => "s = nodes - self".to_string(),
+            6 if loop_variables.is_empty() => "x = x + sum(k in nodes: t[k])".to_string(),
             7 => {
                 text.push_str(&format!(
-                    "{indent}if {one} in s\n{indent}    add {one} to s\n"
+                    "{indent}if {actor} in s\n{indent}    add {actor} to s\n"
                 ));
-                format!("else\n{indent}    t[{one}] = x")
+                format!("else\n{indent}    t[{actor}] = x")
             }
-            _ if members.len() < 2 => {
-                let names = [["k", "j"], ["a", "b"]][members.len()];
-                let name = names[chance.below(2) as usize];
-                let all = ["nodes", "others", "s", "nodes - self"][chance.below(4) as usize];
+            _ if loop_variables.len() < 2 => {
+                let names = [["k", "j"], ["a", "b"]][loop_variables.len()];
+                let name = names[rng.below(2) as usize];
+                let all = ["nodes", "others", "s", "nodes - self"][rng.below(4) as usize];
                 text.push_str(&format!("{indent}for {name} in {all}\n"));
-                members.push(name);
-                lines(chance, members, text);
-                members.pop();
+                loop_variables.push(name);
+                lines(rng, loop_variables, text);
+                loop_variables.pop();
                 continue;
             }
             _ => continue,
@@ -992,38 +992,34 @@ fn lines(chance: &mut Stream, members: &mut Vec<&str>, text: &mut String) {
 
 /// Checks that the parser of TLA+ accepts the modules of all generated protocols that can be
 /// exported.
-fn are_read(numbers: std::ops::Range<u32>) {
+fn are_read(seeds: std::ops::Range<u32>) {
     let folder = TempDir::new().expect("a folder for a test can be made");
     let mut modules = Vec::new();
-    for nth in numbers.clone() {
-        let program = read(&loops(nth));
+    for seed in seeds.clone() {
+        let program = read(&loops(seed));
         if tla::refused(&program).is_empty() {
-            let (name, text) = tla::export(&format!("p{nth}"), &program).swap_remove(0);
+            let (name, text) = tla::export(&format!("p{seed}"), &program).swap_remove(0);
             assert!(
                 text.len() < 40_000,
                 "{} bytes of\n{}",
                 text.len(),
-                loops(nth)
+                loops(seed)
             );
             fs::write(folder.path().join(&name), text).expect("it can be written");
             modules.push(name);
         }
     }
-    assert!(
-        modules.len() > numbers.len() / 4,
-        "{} modules",
-        modules.len()
-    );
+    assert!(modules.len() > seeds.len() / 4, "{} modules", modules.len());
     let output = java(folder.path(), 0, "tla2sany.SANY")
         .args(&modules)
         .output();
     let output = output.expect("Java is installed by tests/run");
-    let said = String::from_utf8_lossy(&output.stdout);
-    let read = said.matches("Semantic processing of module p").count();
-    let is_wrong = said.to_lowercase().contains("error");
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    let read = stdout.matches("Semantic processing of module p").count();
+    let is_wrong = stdout.to_lowercase().contains("error");
     assert!(
         !is_wrong && read == modules.len(),
-        "{read} of {}\n{said}",
+        "{read} of {}\n{stdout}",
         modules.len()
     );
 }

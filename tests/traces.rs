@@ -42,16 +42,16 @@ State 4: <Sell line 12, col 3 to line 14, col 20 of module Seat>
 "#;
 
 /// Returns a temporary folder that contains a trace.
-fn with(name: &str, trace: &str) -> TempDir {
+fn with(file_name: &str, trace: &str) -> TempDir {
     let folder = TempDir::new().expect("a folder can be made");
-    fs::write(folder.path().join(name), trace).expect("it can be written");
+    fs::write(folder.path().join(file_name), trace).expect("it can be written");
     folder
 }
 
 /// Runs `synod trace` on a trace, and returns the texts of the resulting slides.
-fn told(name: &str, trace: &str) -> String {
-    let folder = with(name, trace);
-    let output = synod(folder.path(), &["trace", name, "trace"]);
+fn told(file_name: &str, trace: &str) -> String {
+    let folder = with(file_name, trace);
+    let output = synod(folder.path(), &["trace", file_name, "trace"]);
     assert_eq!(output.status.code(), Some(0), "{}", said(&output).1);
     assert_eq!(said(&output).1, "");
     slides(&folder.path().join("trace"))
@@ -74,18 +74,18 @@ fn rows(table: &str) -> String {
 }
 
 /// Like `convert_with_cli`, but in memory. The diagnostics follow the slides.
-fn told_at_once(name: &str, trace: &str) -> String {
-    let source = read::source(name, trace.into());
-    let written = read::read(&source).unwrap_or_else(|mistake| panic!("{mistake:?}"));
+fn told_at_once(file_name: &str, trace: &str) -> String {
+    let source = read::source(file_name, trace.into());
+    let raw_trace = read::read(&source).unwrap_or_else(|error| panic!("{error:?}"));
     let mut diagnostics = Diagnostics::new();
-    let deck = trace::deck(&written, &Settings::default(), "trace", &mut diagnostics);
+    let deck = trace::deck(&raw_trace, &Settings::default(), "trace", &mut diagnostics);
     let table = &deck.expect("it has no mistakes").files["slides.tsv"];
     let messages = diagnostics.iter().map(|it| format!("{}\n", it.message));
     rows(&String::from_utf8_lossy(table)) + &messages.collect::<String>()
 }
 
-fn is_told(name: &str, trace: &str, expected: &Expect) {
-    expected.assert_eq(&told(name, trace));
+fn is_told(file_name: &str, trace: &str, expected: &Expect) {
+    expected.assert_eq(&told(file_name, trace));
 }
 
 #[test]

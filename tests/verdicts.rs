@@ -54,7 +54,7 @@ struct Asked<'a> {
 
 impl Asked<'_> {
     /// Calls `check` with the search spec, first with reductions and then without.
-    fn ask(&self, with: &mut dyn FnMut(&Question<'_>)) {
+    fn ask(&self, check: &mut dyn FnMut(&Question<'_>)) {
         let program = read(self.text);
         let limits = program.limits.iter().map(|(_, number)| *number).collect();
         let cluster = Cluster::new(self.cast, limits);
@@ -69,7 +69,7 @@ impl Asked<'_> {
         }
         let (drive, faults) = (self.drive, self.faults);
         for reduced in [true, false] {
-            with(&Question {
+            check(&Question {
                 rules,
                 start: start.clone(),
                 drive,
@@ -84,7 +84,7 @@ impl Asked<'_> {
     /// Searches exhaustively, and asserts that reductions do not change the result.
     fn found(&self) -> Found {
         let mut all = Vec::new();
-        self.ask(&mut |question| all.push(Found::of(question, &search(question))));
+        self.ask(&mut |spec| all.push(Found::of(spec, &search(spec))));
         assert_eq!(all[0], all[1], "reductions change it");
         all.swap_remove(0)
     }
@@ -101,12 +101,12 @@ struct Found {
 
 impl Found {
     /// Also asserts that the counterexample, if there is one, can be replayed.
-    fn of(question: &Question<'_>, report: &Finding) -> Found {
-        let program: &Program = question.rules.program;
+    fn of(spec: &Question<'_>, report: &Finding) -> Found {
+        let program: &Program = spec.rules.program;
         let name = |claim: &ClaimId| program.claims[*claim].name.clone();
         if let Some(it) = &report.broken {
             assert!(
-                counterexample::goes_wrong(question, &it.violation, &it.moves),
+                counterexample::goes_wrong(spec, &it.violation, &it.moves),
                 "{it:?}"
             );
         }
@@ -126,12 +126,12 @@ impl Found {
     }
 }
 
-fn search(question: &Question<'_>) -> Finding {
-    breadth::search(question, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
+fn search(spec: &Question<'_>) -> Finding {
+    breadth::search(spec, BOUNDS, &mut |_, _| ControlFlow::Continue(()))
 }
 
-fn walks(question: &Question<'_>, number: u32) -> Finding {
-    random::search(question, 1, number, BOUNDS, &mut |_, _| {
+fn walks(spec: &Question<'_>, n_walks: u32) -> Finding {
+    random::search(spec, 1, n_walks, BOUNDS, &mut |_, _| {
         ControlFlow::Continue(())
     })
 }
@@ -807,12 +807,12 @@ goal some_got
 }
 
 /// Reads and searches a scene of Paxos that leaves out a labelled line.
-fn paxos_without(line: &str, more: &str) -> (Content, String) {
+fn paxos_without(label: &str, extra_keys: &str) -> (Content, String) {
     content(
         &paxos(),
         &format!(
-            "[scene.a]\nslides = [0]\nprotocol = \"small\"\nwithout = [\"{line}\"]\n\
-             cast = {{ client = 2, proposer = 2, acceptor = 3, learner = 1 }}\n{more}"
+            "[scene.a]\nslides = [0]\nprotocol = \"small\"\nwithout = [\"{label}\"]\n\
+             cast = {{ client = 2, proposer = 2, acceptor = 3, learner = 1 }}\n{extra_keys}"
         ),
     )
 }

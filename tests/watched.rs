@@ -103,13 +103,13 @@ impl Watched {
     }
 
     /// Polls until a condition holds. Panics with `description` and the output after `TIMEOUT`.
-    pub fn until(&self, what: &str, mut is_so: impl FnMut(&Watched) -> bool) {
+    pub fn until(&self, description: &str, mut condition: impl FnMut(&Watched) -> bool) {
         let began = Instant::now();
-        while !is_so(self) {
+        while !condition(self) {
             let said = || self.said.lock().expect("nobody panics here").join("\n");
             assert!(
                 began.elapsed() < PATIENCE,
-                "{what} does not come: {}",
+                "{description} does not come: {}",
                 said()
             );
             std::thread::sleep(Duration::from_millis(3));

@@ -10,7 +10,7 @@ const SCENES: &str = "[scene.one]\nslides = [1]\nprotocol = \"single\"\n\
     cast = { client = 1, server = 1 }\nfaults = [\"kill\"]\ndemo = [\"client 1\"]\n";
 
 /// Returns a deck in a language, optionally with its own file of built-in texts.
-fn deck(language: &str, own: Option<&str>) -> Inputs {
+fn deck(language: &str, custom_words: Option<&str>) -> Inputs {
     let slides = format!("{HEADER}0\tA\tB\t1\t0\t1\t0\n1\tC\tD\t1\t1\t1\t1\n");
     let mut deck = inputs(slides.as_bytes(), SCENES);
     let protocol = include_bytes!("../content/protocols/single.protocol").to_vec();
@@ -21,9 +21,11 @@ fn deck(language: &str, own: Option<&str>) -> Inputs {
     deck.content
         .files
         .insert("deck.toml".to_string(), settings.into_bytes());
-    if let Some(own) = own {
+    if let Some(custom_words) = custom_words {
         let file = words::file(language.split('-').next().expect("there is a part"));
-        deck.templates.files.insert(file, own.as_bytes().to_vec());
+        deck.templates
+            .files
+            .insert(file, custom_words.as_bytes().to_vec());
     }
     deck
 }

@@ -33,21 +33,21 @@ fn counts_without_a_baseline_fail() {
 ///
 /// If one has to grow further, run the test with `UPDATE_EXPECT=1`, and say in the commit why it is
 /// worth that.
-pub fn no_more_than_before(file: &str, now: &[(&str, u64)]) {
+pub fn no_more_than_before(file: &str, counts: &[(&str, u64)]) {
     if std::env::var_os("UPDATE_EXPECT").is_some() {
-        let lines = now
+        let lines = counts
             .iter()
-            .map(|(what, count)| format!("{count:>9} {what}\n"));
+            .map(|(name, count)| format!("{count:>9} {name}\n"));
         fs::write(baseline(file), lines.collect::<String>()).expect("it can be written");
     }
-    no_more_than(file, now);
+    no_more_than(file, counts);
 }
 
 fn baseline(file: &str) -> PathBuf {
     root().join("tests/golden").join(file)
 }
 
-fn no_more_than(file: &str, now: &[(&str, u64)]) {
+fn no_more_than(file: &str, current: &[(&str, u64)]) {
     let text = fs::read_to_string(baseline(file)).unwrap_or_else(|error| {
         panic!("there is nothing to compare with: {file}: {error}; UPDATE_EXPECT=1 writes it")
     });
@@ -55,15 +55,15 @@ fn no_more_than(file: &str, now: &[(&str, u64)]) {
         .lines()
         .filter_map(|line| line.trim_start().split_once(' '));
     let before: Vec<(&str, u64)> = before
-        .map(|(count, what)| (what, count.parse().expect("it is a number")))
+        .map(|(count, name)| (name, count.parse().expect("it is a number")))
         .collect();
 
-    assert_eq!(before.len(), now.len(), "{now:#?}");
-    for (&(what, now), (expected, before)) in now.iter().zip(before) {
-        assert_eq!(what, expected);
+    assert_eq!(before.len(), current.len(), "{current:#?}");
+    for (&(name, current), (expected, before)) in current.iter().zip(before) {
+        assert_eq!(name, expected);
         assert!(
-            now <= before + before / 10,
-            "{what}: {now}, but {file} expects at most a tenth more than {before}"
+            current <= before + before / 10,
+            "{name}: {current}, but {file} expects at most a tenth more than {before}"
         );
     }
 }

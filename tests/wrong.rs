@@ -181,28 +181,28 @@ fn memory() -> Option<u64> {
 /// Builds a deck on its own thread, and returns whether that produced a site. Returns `Err` if the
 /// build panics, hangs, floods the terminal or contradicts its diagnostics.
 fn outcome(deck: &Inputs) -> Result<bool, String> {
-    let (tell, told) = mpsc::channel();
+    let (sender, receiver) = mpsc::channel();
     let deck = deck.clone();
     let build = move || {
-        let mut found = Diagnostics::new();
+        let mut diagnostics = Diagnostics::new();
         let site = site::build(
             &deck,
             &mut |_| std::ops::ControlFlow::Continue(()),
-            &mut found,
+            &mut diagnostics,
         );
-        let text = report::render(&found);
-        let answer = match (site.is_some(), any_mistake(&found)) {
+        let text = report::render(&diagnostics);
+        let result = match (site.is_some(), any_mistake(&diagnostics)) {
             (true, true) => Err("built in spite of mistakes".to_string()),
             (false, false) => Err("not built, and nobody says why".to_string()),
             _ if text.len() > 4_000_000 => Err(format!("{} bytes of messages", text.len())),
             (built, _) => Ok(built),
         };
-        let _ = tell.send(answer);
+        let _ = sender.send(result);
     };
     let thread = std::thread::Builder::new().stack_size(STACK).spawn(build);
     thread.expect("a thread can be made");
-    match told.recv_timeout(PATIENCE) {
-        Ok(answer) => answer,
+    match receiver.recv_timeout(PATIENCE) {
+        Ok(result) => result,
         Err(mpsc::RecvTimeoutError::Timeout) => Err("hangs".to_string()),
         Err(mpsc::RecvTimeoutError::Disconnected) => Err("panics".to_string()),
     }
@@ -228,14 +228,14 @@ fn keep(case: u32, deck: &Inputs) -> String {
 }
 
 /// Mutates one kind of input of the base deck. Returns that kind and the deck.
-fn wrong(chance: &mut Stream) -> (&'static str, Inputs) {
+fn wrong(rng: &mut Stream) -> (&'static str, Inputs) {
     let mut deck = deck();
     deck.extras = Extras {
-        single: chance.below(8) == 0,
+        single: rng.below(8) == 0,
         notes: true,
         advice: true,
     };
-    deck.series = (chance.below(2) == 0).then(Series::default);
+    deck.series = (rng.below(2) == 0).then(Series::default);
     let kinds = [
         "slides.tsv",
         "deck.toml",
@@ -244,27 +244,27 @@ fn wrong(chance: &mut Stream) -> (&'static str, Inputs) {
         "templates",
         "checks",
     ];
-    let kind = pick(&kinds, chance);
+    let kind = pick(&kinds, rng);
     match kind {
-        "slides.tsv" => change(&mut deck, kind, chance, table),
-        "deck.toml" | "scenes.toml" => change(&mut deck, kind, chance, keys),
+        "slides.tsv" => change(&mut deck, kind, rng, table),
+        "deck.toml" | "scenes.toml" => change(&mut deck, kind, rng, keys),
         "protocol" => {
             let name = pick(
                 &["protocols/single.protocol", "protocols/paxos.protocol"],
-                chance,
+                rng,
             );
             // In `BASE_PROTOCOLS`, `single` has index 0 and `paxos` index 3.
             let base = usize::from(name.contains("paxos")) * 3;
-            let text = if chance.below(8) == 0 {
-                lines(nonsense::TEXTS[base], chance)
+            let text = if rng.below(8) == 0 {
+                lines(nonsense::TEXTS[base], rng)
             } else {
-                nonsense::text_of(nonsense::TEXTS[base], chance)
+                nonsense::text_of(nonsense::TEXTS[base], rng)
             };
             deck.content
                 .files
                 .insert(name.to_string(), without_searches(&text).into_bytes());
             // With so few actors, a search is fast whatever the rules are.
-            if chance.below(4) == 0 {
+            if rng.below(4) == 0 {
                 deck.searches = Searches::Now;
                 let scenes = SCENES.split("[scene.duel]").next().unwrap_or_default();
                 let scenes = scenes.replace("client = 2, server = 1", "client = 1, server = 1");
@@ -274,14 +274,14 @@ fn wrong(chance: &mut Stream) -> (&'static str, Inputs) {
             }
         }
         "templates" => {
-            for _ in 0..=chance.below(2) {
+            for _ in 0..=rng.below(2) {
                 let files = built_in::sources();
-                let path = pick(&files.keys().collect::<Vec<_>>(), chance);
-                let text = lines(&files[path].text, chance);
+                let path = pick(&files.keys().collect::<Vec<_>>(), rng);
+                let text = lines(&files[path].text, rng);
                 deck.templates.files.insert(path.clone(), text.into_bytes());
             }
         }
-        _ => deck.checks = lines(include_str!("../content/.checks"), chance),
+        _ => deck.checks = lines(include_str!("../content/.checks"), rng),
     }
     (kind, deck)
 }
@@ -319,60 +319,60 @@ fn without_searches(text: &str) -> String {
 fn change(
     deck: &mut Inputs,
     name: &str,
-    chance: &mut Stream,
-    how: impl Fn(&str, &mut Stream) -> String,
+    rng: &mut Stream,
+    mutate: impl Fn(&str, &mut Stream) -> String,
 ) {
     let file = deck.content.files.get_mut(name).expect("the deck has it");
-    let text = how(&String::from_utf8_lossy(file), chance);
+    let text = mutate(&String::from_utf8_lossy(file), rng);
     *file = text.into_bytes();
-    if chance.below(10) == 0 {
-        for _ in 0..=chance.below(4) {
-            let at = chance.below(file.len().max(1) as u32) as usize;
-            file.insert(at.min(file.len()), chance.below(256) as u8);
+    if rng.below(10) == 0 {
+        for _ in 0..=rng.below(4) {
+            let offset = rng.below(file.len().max(1) as u32) as usize;
+            file.insert(offset.min(file.len()), rng.below(256) as u8);
         }
     }
 }
 
 /// Swaps, removes, duplicates or replaces some cells, rows or columns.
-fn table(text: &str, chance: &mut Stream) -> String {
+fn table(text: &str, rng: &mut Stream) -> String {
     let mut rows: Vec<Vec<String>> = text
         .lines()
         .map(|row| row.split('\t').map(str::to_string).collect())
         .collect();
-    for _ in 0..=chance.below(4) {
-        let row = below(chance, rows.len());
-        let cell = below(chance, rows[row].len());
-        let other = below(chance, rows.len());
-        match chance.below(12) {
+    for _ in 0..=rng.below(4) {
+        let row = below(rng, rows.len());
+        let cell = below(rng, rows[row].len());
+        let other = below(rng, rows.len());
+        match rng.below(12) {
             0 => drop(rows[row].remove(cell)),
-            1 => rows[row].insert(cell, pick(&VALUES, chance).to_string()),
+            1 => rows[row].insert(cell, pick(&VALUES, rng).to_string()),
             2 => rows.swap(row, other),
             3 => rows.insert(row, rows[other].clone()),
-            4 => rows[row][cell] = full(chance, 70_000),
+            4 => rows[row][cell] = full(rng, 70_000),
             5 => rows[row].swap(cell, 0),
             6 => rows.iter_mut().for_each(|row| {
                 if cell < row.len() && row.len() > 1 {
                     row.remove(cell);
                 }
             }),
-            7 => rows[row][cell].push_str(pick(&PIECES, chance)),
-            8 if chance.below(20) == 0 => {
+            7 => rows[row][cell].push_str(pick(&PIECES, rng)),
+            8 if rng.below(20) == 0 => {
                 let many = rows[row].clone();
-                rows.extend((0..3_000).map(|nth| {
+                rows.extend((0..3_000).map(|index| {
                     let mut row = many.clone();
-                    row[0] = (nth + 100).to_string();
+                    row[0] = (index + 100).to_string();
                     row
                 }));
             }
-            _ => rows[row][cell] = pick(&VALUES, chance).to_string(),
+            _ => rows[row][cell] = pick(&VALUES, rng).to_string(),
         }
         rows.retain(|row| !row.is_empty());
         if rows.is_empty() {
             return String::new();
         }
     }
-    let end = pick(&["\n", "\n", "\n", "\n", "\r\n", "\r", "\n\n", ""], chance);
-    let bom = if chance.below(8) == 0 { "\u{feff}" } else { "" };
+    let end = pick(&["\n", "\n", "\n", "\n", "\r\n", "\r", "\n\n", ""], rng);
+    let bom = if rng.below(8) == 0 { "\u{feff}" } else { "" };
     rows.iter().fold(bom.to_string(), |mut text, row| {
         let _ = write!(text, "{}{end}", row.join("\t"));
         text
@@ -380,12 +380,12 @@ fn table(text: &str, chance: &mut Stream) -> String {
 }
 
 /// Replaces some keys or values.
-fn keys(text: &str, chance: &mut Stream) -> String {
+fn keys(text: &str, rng: &mut Stream) -> String {
     let mut all: Vec<String> = text.lines().map(str::to_string).collect();
-    for _ in 0..=chance.below(3) {
-        let at = below(chance, all.len());
-        let other = all[below(chance, all.len())].clone();
-        let (key, value) = all[at]
+    for _ in 0..=rng.below(3) {
+        let index = below(rng, all.len());
+        let other = all[below(rng, all.len())].clone();
+        let (key, value) = all[index]
             .split_once('=')
             .map_or(("x", "1"), |(key, value)| (key, value));
         let (key, value) = (key.to_string(), value.to_string());
@@ -393,69 +393,64 @@ fn keys(text: &str, chance: &mut Stream) -> String {
             .split_once('=')
             .map_or("", |(_, value)| value)
             .to_string();
-        all[at] = match chance.below(8) {
-            0 => return lines(text, chance),
+        all[index] = match rng.below(8) {
+            0 => return lines(text, rng),
             1 => format!("{key}={others}"),
-            2 => format!("{}={value}", pick(&VALUES, chance)),
+            2 => format!("{}={value}", pick(&VALUES, rng)),
             3 => format!(
                 "{key} = {}",
-                pick(&["[", "{ a = ", "\"", "[{"], chance).repeat(5_000)
+                pick(&["[", "{ a = ", "\"", "[{"], rng).repeat(5_000)
             ),
-            4 => format!(
-                "{key} = \"{}\"",
-                full(chance, 20_000).replace(['"', '\\'], "")
-            ),
-            5 => number(&all[at], chance),
-            _ => format!("{key} = {}", pick(&VALUES, chance)),
+            4 => format!("{key} = \"{}\"", full(rng, 20_000).replace(['"', '\\'], "")),
+            5 => number(&all[index], rng),
+            _ => format!("{key} = {}", pick(&VALUES, rng)),
         };
     }
     all.join("\n") + "\n"
 }
 
 /// Replaces one digit in the line with another number.
-fn number(line: &str, chance: &mut Stream) -> String {
+fn number(line: &str, rng: &mut Stream) -> String {
     let digits: Vec<usize> = line
         .match_indices(|c: char| c.is_ascii_digit())
-        .map(|(at, _)| at)
+        .map(|(offset, _)| offset)
         .collect();
     if digits.is_empty() {
         return line.to_string();
     }
-    let at = pick(&digits, chance);
-    let number = pick(
-        &["0", "3", "9", "10", "99", "-1", "4294967296", "1.5"],
-        chance,
-    );
-    format!("{}{number}{}", &line[..at], &line[at + 1..])
+    let offset = pick(&digits, rng);
+    let number = pick(&["0", "3", "9", "10", "99", "-1", "4294967296", "1.5"], rng);
+    format!("{}{number}{}", &line[..offset], &line[offset + 1..])
 }
 
 /// Swaps, removes, duplicates or corrupts some lines.
-fn lines(text: &str, chance: &mut Stream) -> String {
+fn lines(text: &str, rng: &mut Stream) -> String {
     let mut all: Vec<String> = text.lines().map(str::to_string).collect();
-    for _ in 0..=chance.below(4) {
+    for _ in 0..=rng.below(4) {
         if all.is_empty() {
             break;
         }
-        let at = below(chance, all.len());
-        let other = below(chance, all.len());
-        match chance.below(9) {
-            0 => drop(all.remove(at)),
-            1 => all.swap(at, other),
-            2 => all.insert(other, all[at].clone()),
-            3 => all[at] = full(chance, 60_000),
-            4 => all.truncate(at + 1),
-            5 => all[at] = number(&all[at], chance),
+        let index = below(rng, all.len());
+        let other = below(rng, all.len());
+        match rng.below(9) {
+            0 => drop(all.remove(index)),
+            1 => all.swap(index, other),
+            2 => all.insert(other, all[index].clone()),
+            3 => all[index] = full(rng, 60_000),
+            4 => all.truncate(index + 1),
+            5 => all[index] = number(&all[index], rng),
             _ => {
-                let letters: Vec<usize> = all[at].char_indices().map(|(at, _)| at).collect();
-                let place = letters
-                    .get(below(chance, letters.len().max(1)))
+                let letters: Vec<usize> =
+                    all[index].char_indices().map(|(index, _)| index).collect();
+                let offset = letters
+                    .get(below(rng, letters.len().max(1)))
                     .copied()
                     .unwrap_or(0);
-                let piece = pick(&PIECES, chance).repeat(1 + below(chance, 3));
-                match chance.below(3) {
-                    0 => all[at].truncate(place),
-                    1 => all[at].insert_str(place, pick(&VALUES, chance)),
-                    _ => all[at].insert_str(place, &piece),
+                let piece = pick(&PIECES, rng).repeat(1 + below(rng, 3));
+                match rng.below(3) {
+                    0 => all[index].truncate(offset),
+                    1 => all[index].insert_str(offset, pick(&VALUES, rng)),
+                    _ => all[index].insert_str(offset, &piece),
                 }
             }
         }
@@ -464,15 +459,15 @@ fn lines(text: &str, chance: &mut Stream) -> String {
 }
 
 /// Returns a random filler, repeated to a random length of at most `bytes_max`.
-fn full(chance: &mut Stream, bytes_max: u32) -> String {
-    let piece = pick(&PIECES, chance);
-    piece.repeat(1 + below(chance, bytes_max as usize / piece.len()))
+fn full(rng: &mut Stream, bytes_max: u32) -> String {
+    let piece = pick(&PIECES, rng);
+    piece.repeat(1 + below(rng, bytes_max as usize / piece.len()))
 }
 
-fn pick<T: Copy>(all: &[T], chance: &mut Stream) -> T {
-    all[below(chance, all.len())]
+fn pick<T: Copy>(choices: &[T], rng: &mut Stream) -> T {
+    choices[below(rng, choices.len())]
 }
 
-fn below(chance: &mut Stream, bound: usize) -> usize {
-    chance.below(bound as u32) as usize
+fn below(rng: &mut Stream, len: usize) -> usize {
+    rng.below(len as u32) as usize
 }

@@ -81,10 +81,10 @@ fn packed<'a>(
 pub fn unpack(bytes: &[u8]) -> ZipResult<Files> {
     let mut archive = ZipArchive::new(Cursor::new(bytes))?;
     let mut files = Files::new();
-    let mut left = UNPACKED_MAX;
+    let mut bytes_left = UNPACKED_MAX;
 
-    for nth in 0..archive.len() {
-        let file = archive.by_index(nth)?;
+    for index in 0..archive.len() {
+        let file = archive.by_index(index)?;
         // A name that leads out of the folder has no meaning here.
         let Some(name) = file.enclosed_name().filter(|_| file.is_file()) else {
             continue;
@@ -94,11 +94,11 @@ pub fn unpack(bytes: &[u8]) -> ZipResult<Files> {
         let mut contents = Vec::new();
         // The size in the header may lie. One byte more than allowed reveals a file that is too
         // large.
-        file.take(left + 1).read_to_end(&mut contents)?;
+        file.take(bytes_left + 1).read_to_end(&mut contents)?;
         let size = contents.len() as u64;
-        left = left.checked_sub(size).ok_or_else(|| {
-            let most = UNPACKED_MAX >> 20;
-            ZipError::InvalidArchive(format!("it has more than {most} MiB").into())
+        bytes_left = bytes_left.checked_sub(size).ok_or_else(|| {
+            let mebibytes = UNPACKED_MAX >> 20;
+            ZipError::InvalidArchive(format!("it has more than {mebibytes} MiB").into())
         })?;
         files.insert(name, contents);
     }
@@ -115,8 +115,8 @@ pub fn is_ours(bytes: &[u8]) -> bool {
     let first = archive.by_index_raw(0);
     let has_guide = first.is_ok_and(|file| file.name().is_ok_and(|name| name.ends_with(GUIDE)));
     has_guide
-        && (0..archive.len()).all(|nth| {
-            let file = archive.by_index_raw(nth);
+        && (0..archive.len()).all(|index| {
+            let file = archive.by_index_raw(index);
             file.is_ok_and(|file| file.last_modified() == Some(DateTime::default()))
         })
 }

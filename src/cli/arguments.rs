@@ -253,8 +253,8 @@ fn stop(text: &str) -> Result<Stop, String> {
 
 /// Parses the name of a theme, which is also the name of its file.
 fn theme_name(text: &str) -> Result<String, String> {
-    let is_small = |letter: char| matches!(letter, 'a'..='z' | '0'..='9' | '-');
-    if !text.is_empty() && !text.starts_with('-') && text.chars().all(is_small) {
+    let is_allowed = |letter: char| matches!(letter, 'a'..='z' | '0'..='9' | '-');
+    if !text.is_empty() && !text.starts_with('-') && text.chars().all(is_allowed) {
         Ok(text.to_string())
     } else {
         Err("use small letters, digits and `-`, for example `mine`".to_string())
@@ -272,12 +272,12 @@ fn language_tag(text: &str) -> Result<String, String> {
 
 /// Returns an error message if two decks have the same name.
 pub fn named_alike(decks: &[DeckFolder]) -> Option<String> {
-    for (nth, deck) in decks.iter().enumerate() {
+    for (index, deck) in decks.iter().enumerate() {
         // Some file systems ignore case.
         let lower = deck.name.to_lowercase();
-        let mut before = decks[..nth].iter();
+        let mut earlier = decks[..index].iter();
 
-        if before.any(|before| before.name.to_lowercase() == lower) {
+        if earlier.any(|earlier| earlier.name.to_lowercase() == lower) {
             let (name, content) = (&deck.name, deck.content.display());
             return Some(format!(
                 "two decks are called `{name}`; rename one of them: `OTHER={content}`"

@@ -115,7 +115,7 @@ const DOCUMENT: Product = Product {
 
 impl Browser {
     /// Finds a browser, and creates its temporary folder beside `output_file`.
-    pub fn find(file: &Path) -> Result<Browser, Failure> {
+    pub fn find(output_file: &Path) -> Result<Browser, Failure> {
         let program = program().ok_or_else(|| {
             Failure::Machine(format!(
                 "this needs Chromium, Chrome or Edge, and none of them is installed; install one, \
@@ -123,8 +123,8 @@ impl Browser {
             ))
         })?;
 
-        let around = disk::folder_of(file);
-        let folder = disk::drafts_in(around).map_err(|error| failure("write", around, &error))?;
+        let parent = disk::folder_of(output_file);
+        let folder = disk::drafts_in(parent).map_err(|error| failure("write", parent, &error))?;
         Ok(Browser {
             program,
             folder,
@@ -133,15 +133,20 @@ impl Browser {
     }
 
     /// Writes a page into the folder.
-    pub fn keep(&self, name: &str, page: &[u8]) -> Result<(), Failure> {
+    pub fn keep(&self, name: &str, html: &[u8]) -> Result<(), Failure> {
         let path = self.folder.path().join(name);
-        fs::write(&path, page).map_err(|error| failure("write", &path, &error))
+        fs::write(&path, html).map_err(|error| failure("write", &path, &error))
     }
 
     /// Draws a page in a window of this size, as a PNG file. Its lower edge may be empty.
-    pub fn draw(&mut self, page: &str, size: Size, more: &[&str]) -> Result<Vec<u8>, Failure> {
+    pub fn draw(
+        &mut self,
+        page: &str,
+        size: Size,
+        extra_flags: &[&str],
+    ) -> Result<Vec<u8>, Failure> {
         let window = format!("--window-size={},{}", size.width, size.height);
-        self.run(&PICTURE, &[&[window.as_str()], more].concat(), page)
+        self.run(&PICTURE, &[&[window.as_str()], extra_flags].concat(), page)
     }
 
     /// Draws elements of this size, and returns each of them; `None` where the browser has drawn
@@ -163,8 +168,8 @@ impl Browser {
         let drawn = Pixels::read(&self.draw("sheet.html", window, &[])?);
 
         let (width, height) = (size.width as usize, size.height as usize);
-        let parts = (0..elements.len()).map(|nth| {
-            let (left, top) = (nth % COLUMNS * width, nth / COLUMNS * height);
+        let parts = (0..elements.len()).map(|index| {
+            let (left, top) = (index % COLUMNS * width, index / COLUMNS * height);
             drawn.as_ref()?.part([left, top, width, height])
         });
         Ok(parts.collect())
@@ -172,15 +177,20 @@ impl Browser {
 
     /// Prints a page to a PDF file, with its headings as bookmarks.
     pub fn print(&mut self, page: &str) -> Result<Vec<u8>, Failure> {
-        let more = ["--no-pdf-header-footer", "--generate-pdf-document-outline"];
-        self.run(&DOCUMENT, &more, page)
+        let extra_flags = ["--no-pdf-header-footer", "--generate-pdf-document-outline"];
+        self.run(&DOCUMENT, &extra_flags, page)
     }
 
     /// Renders a page to a file, and returns its bytes. After a failure, it tries once more as for
     /// a confined browser.
-    fn run(&mut self, product: &Product, more: &[&str], page: &str) -> Result<Vec<u8>, Failure> {
+    fn run(
+        &mut self,
+        output_format: &Product,
+        extra_flags: &[&str],
+        page: &str,
+    ) -> Result<Vec<u8>, Failure> {
         loop {
-            if let Some(file) = self.attempt(product, more, page)? {
+            if let Some(file) = self.attempt(output_format, extra_flags, page)? {
                 return Ok(file);
             }
 
@@ -224,8 +234,8 @@ impl Browser {
     /// Starts the browser once. Returns `None` if it makes no file.
     fn attempt(
         &self,
-        product: &Product,
-        more: &[&str],
+        output_format: &Product,
+        extra_flags: &[&str],
         page: &str,
     ) -> Result<Option<Vec<u8>>, Failure> {
         let folder = std::path::absolute(self.folder.path())
@@ -236,24 +246,24 @@ impl Browser {
         let path = utf8_percent_encode(path.trim_start_matches('/'), PATH);
 
         // An earlier browser may still use its profile.
-        let own = tempfile::Builder::new()
+        let run_folder = tempfile::Builder::new()
             .prefix("run-")
             .tempdir_in(&folder)
             .map_err(|error| failure("write", &folder, &error))?;
-        let profile = own.path().join("profile");
-        let made = own.path().join(product.option.1);
+        let profile = run_folder.path().join("profile");
+        let output = run_folder.path().join(output_format.option.1);
 
         let mut command = Command::new(&self.program);
         command
             .args(OPTIONS)
-            .args(more)
+            .args(extra_flags)
             .args((self.is_confined || is_owned_by_root(&folder)).then_some("--no-sandbox"))
             .arg(format!("--user-data-dir={}", profile.display()))
-            .arg(format!("{}={}", product.option.0, made.display()))
+            .arg(format!("{}={}", output_format.option.0, output.display()))
             .arg(format!("file:///{path}#{hash}"));
         self.wait(&mut command, &profile, || {
-            let file = fs::read(&made).ok()?;
-            let is_complete = file.trim_ascii_end().ends_with(product.end);
+            let file = fs::read(&output).ok()?;
+            let is_complete = file.trim_ascii_end().ends_with(output_format.end);
             is_complete.then_some(file)
         })
     }
@@ -274,25 +284,25 @@ impl Browser {
         let mut browser = quiet.spawn().map_err(not_started)?;
         let started = Instant::now();
 
-        let mut running = started;
+        let mut last_alive = started;
         let file = loop {
-            let ended = browser.try_wait().map_err(not_started)?;
+            let exit_status = browser.try_wait().map_err(not_started)?;
             let file = file();
-            let has_failed = ended.is_some_and(|status| !status.success());
+            let has_failed = exit_status.is_some_and(|status| !status.success());
             if file.is_some() || has_failed || started.elapsed() > PATIENCE {
                 break file;
             }
 
             // The process may be a script that has failed to start a browser. Or it has ended, but
             // the browser has relaunched itself. The profile tells whether a browser is there.
-            let is_running = if ended.is_none() {
+            let is_running = if exit_status.is_none() {
                 profile.exists()
             } else {
                 is_locked(profile)
             };
             if is_running {
-                running = Instant::now();
-            } else if running.elapsed() > START {
+                last_alive = Instant::now();
+            } else if last_alive.elapsed() > START {
                 break None;
             }
             std::thread::sleep(PAUSE);
@@ -371,6 +381,6 @@ fn program() -> Option<PathBuf> {
     let home = std::env::home_dir().unwrap_or_default();
     // `join` leaves an absolute path as it is.
     named
-        .chain(PLACES.map(|place| home.join(place)))
+        .chain(PLACES.map(|install_path| home.join(install_path)))
         .find(|path| path.is_file())
 }

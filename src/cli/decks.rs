@@ -47,28 +47,31 @@ pub fn site(
 ) -> Result<(), Failure> {
     let started = Instant::now();
     let studio = studio.map(studio_files).transpose()?;
-    let own: Vec<Options> = decks.iter().map(|deck| options_of(options, deck)).collect();
-    for own in &own {
-        output::apart(&options.out, &[&own.content, own.templates()])?;
-        disk::no_link(&own.out)?;
+    let deck_options: Vec<Options> = decks.iter().map(|deck| options_of(options, deck)).collect();
+    for deck_options in &deck_options {
+        output::apart(
+            &options.out,
+            &[&deck_options.content, deck_options.templates()],
+        )?;
+        disk::no_link(&deck_options.out)?;
     }
 
     let extras = Extras {
         notes,
         ..Extras::default()
     };
-    let inputs = read_all(&own, decks, extras, studio.is_some())?;
+    let inputs = read_all(&deck_options, decks, extras, studio.is_some())?;
     for inputs in inputs.iter().filter(|_| studio.is_some()) {
         show_mistakes(options, &warn_about_scripts(&inputs.templates));
     }
-    let sites = make_all(&own, inputs)?;
+    let sites = make_all(&deck_options, inputs)?;
 
     let cards: Vec<(String, Card)> = decks
         .iter()
         .zip(&sites)
         .map(|(deck, site)| (deck.name.clone(), site.card.clone()))
         .collect();
-    let templates = files::read(&own[0])?.templates;
+    let templates = files::read(&deck_options[0])?.templates;
     let mut diagnostics = Diagnostics::new();
     let page = site::front(&templates, title, &cards, &mut diagnostics);
     show_mistakes(options, &diagnostics);
@@ -77,16 +80,18 @@ pub fn site(
     // The folder around the others comes first, so that two commands that build the same decks in a
     // different order cannot wait for each other.
     let front = prepare(options, &page)?;
-    let ready = own
+    let staged = deck_options
         .iter()
         .zip(&sites)
-        .map(|(own, site)| prepare(own, site))
+        .map(|(deck_options, site)| prepare(deck_options, site))
         .collect::<Result<Vec<_>, Failure>>()?;
 
     let mut text = String::new();
-    for (((deck, own), site), ready) in decks.iter().zip(&own).zip(&sites).zip(ready) {
-        let changes = publish(own, ready)?;
-        text.push_str(&files_told(own, &changes));
+    for (((deck, deck_options), site), staged) in
+        decks.iter().zip(&deck_options).zip(&sites).zip(staged)
+    {
+        let changes = publish(deck_options, staged)?;
+        text.push_str(&files_told(deck_options, &changes));
         text.push_str(&format!("{}: {}\n", deck.name, told(site, &changes)));
         if site.card.change {
             text.push_str(&format!(
@@ -95,8 +100,14 @@ pub fn site(
         }
     }
     if let Some(files) = studio {
-        let place = options.out.join(STUDIO);
-        Output::prepare(&place, Purpose::Deck, archive::each(&files), options.quiet)?.publish()?;
+        let studio_folder = options.out.join(STUDIO);
+        Output::prepare(
+            &studio_folder,
+            Purpose::Deck,
+            archive::each(&files),
+            options.quiet,
+        )?
+        .publish()?;
     }
     let changes = publish(options, front)?;
     text.push_str(&files_told(options, &changes));
@@ -132,12 +143,12 @@ fn told(site: &Site, changes: &OutputChanges) -> String {
 
 /// Reads the inputs of all decks, and gives each the title and folder of the next one.
 fn read_all(
-    own: &[Options],
+    deck_options: &[Options],
     decks: &[DeckFolder],
     extras: Extras,
     has_studio: bool,
 ) -> Result<Vec<Inputs>, Failure> {
-    let mut inputs = own
+    let mut inputs = deck_options
         .iter()
         .map(|options| {
             let single = output::has_single(&options.out);
@@ -146,17 +157,21 @@ fn read_all(
         .collect::<Result<Vec<Inputs>, Failure>>()?;
 
     let titles: Vec<Option<String>> = inputs.iter().map(site::title).collect();
-    for (nth, inputs) in inputs.iter_mut().enumerate() {
+    for (index, inputs) in inputs.iter_mut().enumerate() {
         let next = decks
-            .get(nth + 1)
-            .zip(titles.get(nth + 1).cloned().flatten())
+            .get(index + 1)
+            .zip(titles.get(index + 1).cloned().flatten())
             .map(|(deck, title)| (deck.name.clone(), title));
         let studio = if has_studio {
-            copied(&decks[nth].name)
+            copied(&decks[index].name)
         } else {
             String::new()
         };
-        inputs.series = Some(Series { nth, next, studio });
+        inputs.series = Some(Series {
+            nth: index,
+            next,
+            studio,
+        });
     }
     Ok(inputs)
 }
@@ -169,11 +184,11 @@ fn options_of(options: &Options, deck: &DeckFolder) -> Options {
 }
 
 /// Builds all decks, and reports the errors of each. If any has some, nothing is written.
-fn make_all(own: &[Options], inputs: Vec<Inputs>) -> Result<Vec<Site>, Failure> {
-    let sites = own
+fn make_all(deck_options: &[Options], inputs: Vec<Inputs>) -> Result<Vec<Site>, Failure> {
+    let sites = deck_options
         .iter()
         .zip(inputs)
-        .map(|(own, inputs)| make_one(own, inputs));
+        .map(|(deck_options, inputs)| make_one(deck_options, inputs));
     // The first failure must not keep the others from being built.
     let sites: Vec<Result<Site, Failure>> = sites.collect();
 
@@ -187,8 +202,8 @@ fn make_all(own: &[Options], inputs: Vec<Inputs>) -> Result<Vec<Site>, Failure> 
 
 fn make_one(options: &Options, inputs: Inputs) -> Result<Site, Failure> {
     let mut public = inputs.clone();
-    let (mut site, before) = make(options, inputs)?.ok_or(Failure::Mistakes)?;
-    files::keep(&options.content, &before, &site.checks);
+    let (mut site, previous_cache) = make(options, inputs)?.ok_or(Failure::Mistakes)?;
+    files::keep(&options.content, &previous_cache, &site.checks);
 
     if site.card.change {
         remove_unused(&mut public.content.files);
@@ -206,7 +221,10 @@ fn remove_unused(files: &mut BTreeMap<String, Vec<u8>>) {
     let mut texts = String::new();
     for (path, bytes) in files.iter() {
         let ignored = &mut Diagnostics::new();
-        let source = if sheet::ENDINGS.iter().any(|ending| path.ends_with(ending)) {
+        let source = if sheet::ENDINGS
+            .iter()
+            .any(|extension| path.ends_with(extension))
+        {
             sheet::read(path, bytes, words::LANGUAGE, ignored)
         } else if !image::is_image(path) || path.ends_with(".svg") {
             Some(Source::read(path, bytes, ignored))
@@ -214,7 +232,11 @@ fn remove_unused(files: &mut BTreeMap<String, Vec<u8>>) {
             None
         };
         // Markdown and SVG may write a name as `my%20figure.png`.
-        let decoded = source.map(|it| percent_decode_str(&it.text).decode_utf8_lossy().to_string());
+        let decoded = source.map(|source_file| {
+            percent_decode_str(&source_file.text)
+                .decode_utf8_lossy()
+                .to_string()
+        });
         texts.extend(decoded.map(|text| photo::composed(&text)));
     }
 

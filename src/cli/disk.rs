@@ -20,14 +20,14 @@ const IN_USE: [i32; 2] = [32, 33];
 
 /// Reads an input file of limited size, or returns `None` if there is none. It may be a link,
 /// because authors share files in this way.
-pub fn read(path: &Path, max: u64) -> Result<Option<Vec<u8>>, Failure> {
+pub fn read(path: &Path, bytes_max: u64) -> Result<Option<Vec<u8>>, Failure> {
     let Some(metadata) = regular(path, fs::metadata(path))? else {
         return Ok(None);
     };
-    if metadata.len() > max {
-        let (path, size, max) = (path.display(), grouped(metadata.len()), grouped(max));
+    if metadata.len() > bytes_max {
+        let (path, size, bytes_max) = (path.display(), grouped(metadata.len()), grouped(bytes_max));
         return Err(Failure::Machine(format!(
-            "`{path}` has {size} bytes; the maximum is {max}"
+            "`{path}` has {size} bytes; the maximum is {bytes_max}"
         )));
     }
 
@@ -80,15 +80,15 @@ fn existing(path: &Path, metadata: io::Result<Metadata>) -> Result<Option<Metada
     }
 }
 
-fn in_the_way(path: &Path, there: &Metadata, wanted: &str) -> Failure {
-    let there = match there {
-        there if there.is_file() => "a file",
-        there if there.is_dir() => "a folder",
-        there if there.is_symlink() => "a link",
+fn in_the_way(path: &Path, found: &Metadata, expected: &str) -> Failure {
+    let found = match found {
+        found if found.is_file() => "a file",
+        found if found.is_dir() => "a folder",
+        found if found.is_symlink() => "a link",
         _ => "a pipe, a socket or a device",
     };
     Failure::Machine(format!(
-        "`{}` is {there}, not {wanted}; move it away",
+        "`{}` is {found}, not {expected}; move it away",
         path.display()
     ))
 }
@@ -205,12 +205,12 @@ pub fn drafts_in(folder: &Path) -> io::Result<TempDir> {
 /// Writes a draft of the file `name` in `folder`. Errors mention its final path.
 pub fn draft(drafts: &TempDir, folder: &Path, name: &Path, bytes: &[u8]) -> Result<(), Failure> {
     let path = drafts.path().join(name);
-    let around = path
+    let parent = path
         .parent()
-        .filter(|around| *around != drafts.path())
+        .filter(|parent| *parent != drafts.path())
         .map_or(Ok(()), fs::create_dir_all);
 
-    let written = around.and_then(|()| fs::write(&path, bytes));
+    let written = parent.and_then(|()| fs::write(&path, bytes));
     written.map_err(|error| failure("write", &folder.join(name), &error))
 }
 
@@ -237,10 +237,10 @@ pub fn make_folder(folder: &Path) -> Result<bool, Failure> {
 }
 
 /// Describes a system error: what was tried, the path, and a remedy.
-pub fn failure(tried: &str, path: &Path, error: &io::Error) -> Failure {
+pub fn failure(action: &str, path: &Path, error: &io::Error) -> Failure {
     let remedy = remedy(error);
     Failure::Machine(format!(
-        "cannot {tried} `{}`: {error}; {remedy}",
+        "cannot {action} `{}`: {error}; {remedy}",
         path.display()
     ))
 }

@@ -11,19 +11,19 @@ use crate::tla;
 use std::path::Path;
 
 /// Writes a protocol as a TLA+ module with its configurations.
-pub fn tla(options: &Options, name: &str, folder: &Path) -> Result<(), Failure> {
+pub fn tla(options: &Options, protocol_name: &str, folder: &Path) -> Result<(), Failure> {
     let inputs = files::read(options)?;
     let mut diagnostics = Diagnostics::new();
-    let program = read(&inputs, name, &mut diagnostics);
+    let program = read(&inputs, protocol_name, &mut diagnostics);
     diagnostics.extend(program.iter().flat_map(tla::refused));
     show_mistakes(options, &diagnostics);
     let program = program
         .filter(|_| !any_mistake(&diagnostics))
         .ok_or(Failure::Mistakes)?;
 
-    let written = tla::export(name, &program);
-    let names: Vec<&str> = written.iter().map(|(file, _)| file.as_str()).collect();
-    let files = written
+    let exported = tla::export(protocol_name, &program);
+    let names: Vec<&str> = exported.iter().map(|(file, _)| file.as_str()).collect();
+    let files = exported
         .iter()
         .map(|(file, text)| (file.clone(), text.as_bytes().into()));
     Output::prepare(folder, Purpose::Export, files, options.quiet)?.publish()?;
@@ -37,13 +37,11 @@ pub fn tla(options: &Options, name: &str, folder: &Path) -> Result<(), Failure> 
 /// Parses a protocol of a deck by name.
 fn read(inputs: &Inputs, name: &str, diagnostics: &mut Diagnostics) -> Option<Program> {
     let path = format!("protocols/{name}.protocol");
-    let shown = format!("{}/{path}", inputs.content.name);
+    let display_path = format!("{}/{path}", inputs.content.name);
     if let Some(bytes) = inputs.content.files.get(&path) {
-        let source = Source::read(&shown, bytes, diagnostics);
+        let source = Source::read(&display_path, bytes, diagnostics);
         let program = protocol::read(&source);
-        return program
-            .map_err(|mistakes| diagnostics.extend(mistakes))
-            .ok();
+        return program.map_err(|errors| diagnostics.extend(errors)).ok();
     }
 
     // The help suggests a protocol that exists.
@@ -51,8 +49,11 @@ fn read(inputs: &Inputs, name: &str, diagnostics: &mut Diagnostics) -> Option<Pr
         let name = path.strip_prefix("protocols/")?;
         name.strip_suffix(".protocol")
     });
-    let nothing = Source::new(shown.as_str(), "");
-    let missing = Diagnostic::mistake(nothing.place(0..0), format!("`{shown}` is missing"));
+    let empty_source = Source::new(display_path.as_str(), "");
+    let missing = Diagnostic::mistake(
+        empty_source.place(0..0),
+        format!("`{display_path}` is missing"),
+    );
     diagnostics.push(missing.help(suggest::remedy(name, known)));
     None
 }

@@ -209,9 +209,9 @@ pub fn is_saved(content: &Path, deck: &Inputs) -> bool {
 
 /// Saves the search cache if it differs from `old_cache`. Errors are ignored: the only consequence
 /// is that the next command searches again.
-pub fn keep(content: &Path, before: &str, checks: &str) {
-    if checks != before {
-        let _ = disk::replace(&content.join(SEARCH_CACHE_FILE), checks.as_bytes());
+pub fn keep(deck_folder: &Path, old_cache: &str, new_cache: &str) {
+    if new_cache != old_cache {
+        let _ = disk::replace(&deck_folder.join(SEARCH_CACHE_FILE), new_cache.as_bytes());
     }
 }
 
@@ -221,7 +221,7 @@ fn read_folder(
     folder: &Path,
     depth: usize,
     is_wanted: &dyn Fn(&str) -> bool,
-    max: u64,
+    bytes_max: u64,
 ) -> Result<BTreeMap<String, Vec<u8>>, Failure> {
     let mut files = BTreeMap::new();
     if !disk::is_folder(folder)? {
@@ -259,7 +259,7 @@ fn read_folder(
         }
 
         n_entries += 1;
-        if !is_folder && let Some(bytes) = disk::read(path, max)? {
+        if !is_folder && let Some(bytes) = disk::read(path, bytes_max)? {
             n_bytes += bytes.len();
             files.insert(relative_name(folder, path)?, bytes);
         }

@@ -62,10 +62,10 @@ impl Failure {
     }
 
     /// Appends a note to the message of a system error.
-    fn and(self, more: &str) -> Failure {
+    fn and(self, note: &str) -> Failure {
         match self {
             Failure::Mistakes => Failure::Mistakes,
-            Failure::Machine(message) => Failure::Machine(format!("{message}; {more}")),
+            Failure::Machine(message) => Failure::Machine(format!("{message}; {note}")),
         }
     }
 }
@@ -85,7 +85,7 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
         return exit_code(welcome::welcome(options, &lessons));
     }
 
-    let done = match cli.command.unwrap_or(Command::Build {
+    let result = match cli.command.unwrap_or(Command::Build {
         single: false,
         notes: false,
     }) {
@@ -97,7 +97,7 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
                 ..Extras::default()
             },
         ),
-        Command::Watch(chosen) => watch::watch(options, &chosen, None, &lessons),
+        Command::Watch(watch_options) => watch::watch(options, &watch_options, None, &lessons),
         Command::Trace {
             file,
             dir,
@@ -138,7 +138,7 @@ pub fn run(content: &'static Dir<'static>, lessons: &'static Dir<'static>) -> Ex
             decks::site(options, &decks, &title, notes, studio.as_deref())
         }
     };
-    exit_code(done)
+    exit_code(result)
 }
 
 /// Writes a new deck, or lists the lessons from which it can start.
@@ -148,12 +148,12 @@ fn new(
     lesson: Option<&str>,
     lessons: &[Lesson],
 ) -> Result<(), Failure> {
-    let lesson = lesson.and_then(|name| lessons.iter().find(|one| one.name == name));
-    let said = dir.map_or_else(
+    let lesson = lesson.and_then(|name| lessons.iter().find(|candidate| candidate.name == name));
+    let message = dir.map_or_else(
         || Ok(starter::list(lessons)),
         |dir| starter::write(&dir, lesson),
     );
-    say(options, &said?)
+    say(options, &message?)
 }
 
 /// Returns whether the program was probably started by a double click: in a terminal, without
@@ -164,8 +164,8 @@ fn is_double_click(options: &Options) -> bool {
 }
 
 /// Prints a failure that has not been reported yet, and returns its exit code.
-fn exit_code(done: Result<(), Failure>) -> ExitCode {
-    match done {
+fn exit_code(result: Result<(), Failure>) -> ExitCode {
+    match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(Failure::Mistakes) => ExitCode::from(1),
         Err(Failure::Machine(message)) => {
@@ -201,12 +201,12 @@ fn build(options: &Options, mut extras: Extras) -> Result<(), Failure> {
     // Once `deck.html` exists, it must not become stale.
     extras.single |= output::has_single(&options.out);
 
-    let (mut site, before) = make(options, read(options, extras)?)?.ok_or_else(|| {
+    let (mut site, previous_cache) = make(options, read(options, extras)?)?.ok_or_else(|| {
         complain("nothing was written\n");
         Failure::Mistakes
     })?;
 
-    files::keep(&options.content, &before, &site.checks);
+    files::keep(&options.content, &previous_cache, &site.checks);
     previews::add(options, &mut site, true)?;
 
     let changes = write(options, &site)?;
@@ -247,8 +247,8 @@ fn zip(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<(), Fail
         notes,
         ..Extras::default()
     };
-    let (site, before) = make(options, read(options, extras)?)?.ok_or(Failure::Mistakes)?;
-    files::keep(&options.content, &before, &site.checks);
+    let (site, previous_cache) = make(options, read(options, extras)?)?.ok_or(Failure::Mistakes)?;
+    files::keep(&options.content, &previous_cache, &site.checks);
 
     let folder = archive::folder(&site.title);
     let file = file.unwrap_or_else(|| PathBuf::from(format!("{folder}.zip")));
@@ -274,7 +274,7 @@ fn zip(options: &Options, file: Option<PathBuf>, notes: bool) -> Result<(), Fail
 /// copy.
 fn may_be_replaced(file: &Path, kind: &str, is_ours: fn(&[u8]) -> bool) -> Result<(), Failure> {
     match disk::read_output(file)? {
-        Some(there) if !is_ours(&there) => Err(Failure::Machine(format!(
+        Some(existing) if !is_ours(&existing) => Err(Failure::Machine(format!(
             "`{}` is not {kind} that Synod wrote; move it, or name another file",
             file.display()
         ))),
@@ -295,30 +295,30 @@ fn read(options: &Options, extras: Extras) -> Result<Inputs, Failure> {
 fn make(options: &Options, inputs: Inputs) -> Result<Option<(Site, String)>, Failure> {
     let mut diagnostics = Diagnostics::new();
     let mut progress = ProgressLine::begin(options, Verdicts::New);
-    let site = site::build(&inputs, &mut |done| progress.show(done), &mut diagnostics);
+    let site = site::build(&inputs, &mut |event| progress.show(event), &mut diagnostics);
 
     progress.end()?;
     show_mistakes(options, &diagnostics);
     Ok(site.map(|site| (site, inputs.checks)))
 }
 
-fn verify(options: &Options, again: bool) -> Result<(), Failure> {
+fn verify(options: &Options, ignore_cache: bool) -> Result<(), Failure> {
     let mut inputs = files::read(options)?;
-    let before = std::mem::take(&mut inputs.checks);
+    let previous_cache = std::mem::take(&mut inputs.checks);
     // Without the earlier results, everything is searched again.
-    if !again {
-        inputs.checks.clone_from(&before);
+    if !ignore_cache {
+        inputs.checks.clone_from(&previous_cache);
     }
 
     let mut diagnostics = Diagnostics::new();
     let mut progress = ProgressLine::begin(options, Verdicts::Result);
-    let content = site::read_content(&inputs, &mut |done| progress.show(done), &mut diagnostics);
+    let content = site::read_content(&inputs, &mut |event| progress.show(event), &mut diagnostics);
 
-    let written = progress.end();
+    let printed = progress.end();
     show_mistakes(options, &diagnostics);
     // The results are saved first, so that a failure to print does not waste the searches.
-    files::keep(&options.content, &before, &content.kept.write());
-    written?;
+    files::keep(&options.content, &previous_cache, &content.kept.write());
+    printed?;
     if any_mistake(&diagnostics) {
         Err(Failure::Mistakes)
     } else {
@@ -336,7 +336,7 @@ fn report(
     options: &Options,
     site: &Site,
     changes: &OutputChanges,
-    took: Duration,
+    elapsed: Duration,
 ) -> Result<(), Failure> {
     let mut text = files_told(options, changes);
     text.push_str(&format!(
@@ -345,7 +345,7 @@ fn report(
         options.out.display(),
         counted(changes.written.len(), "file"),
         changes.removed.len(),
-        took.as_secs_f64() * 1000.0
+        elapsed.as_secs_f64() * 1000.0
     ));
     say(options, &text)
 }
@@ -354,9 +354,9 @@ fn report(
 fn files_told(options: &Options, changes: &OutputChanges) -> String {
     let mut text = String::new();
     if options.verbose {
-        for (did, names) in [("wrote", &changes.written), ("removed", &changes.removed)] {
+        for (verb, names) in [("wrote", &changes.written), ("removed", &changes.removed)] {
             for name in names {
-                text.push_str(&format!("{did} {}\n", options.out.join(name).display()));
+                text.push_str(&format!("{verb} {}\n", options.out.join(name).display()));
             }
         }
     }

@@ -72,11 +72,11 @@ pub struct OutputChanges {
 impl OutputChanges {
     /// Marks the files that are no longer part of a deck as removed, or as kept if they were
     /// edited.
-    fn add_unneeded(&mut self, folder: &Path, earlier: &FileRecord, unneeded: &FileRecord) {
-        for name in unneeded.names() {
+    fn add_unneeded(&mut self, folder: &Path, earlier: &FileRecord, stale: &FileRecord) {
+        for name in stale.names() {
             match read(folder, name) {
                 Ok(None) => {}
-                Ok(Some(there)) if earlier.holds(name, &there) => {
+                Ok(Some(existing)) if earlier.holds(name, &existing) => {
                     self.removed.push(name.to_string());
                 }
                 _ => self.kept.push(name.to_string()),
@@ -107,13 +107,14 @@ impl Output {
         files: impl IntoIterator<Item = (String, Cow<'f, [u8]>)>,
         quiet: bool,
     ) -> Result<Output, Failure> {
-        let is_made = disk::make_folder(folder)?;
+        let was_created = disk::make_folder(folder)?;
         let lock = lock(folder, quiet);
         disk::clear_drafts(folder);
-        let is_new = is_made && fs::read_dir(folder).is_ok_and(|mut all| all.next().is_none());
+        let is_new =
+            was_created && fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_none());
 
-        let list = disk::read_output(&folder.join(purpose.list()))?.unwrap_or_default();
-        let earlier = FileRecord::parse(&String::from_utf8_lossy(&list));
+        let manifest = disk::read_output(&folder.join(purpose.list()))?.unwrap_or_default();
+        let earlier = FileRecord::parse(&String::from_utf8_lossy(&manifest));
         let drafts = disk::drafts_in(folder)
             .map_err(|error| failure("write", folder, &error).and(UNCHANGED))?;
         let mut output = Output {
@@ -151,20 +152,20 @@ impl Output {
         let [earlier, next] = &mut self.ours;
         next.add(&name, bytes);
 
-        let there = if self.is_new {
+        let existing = if self.is_new {
             None
         } else {
             read(&self.folder, &name)?
         };
-        match there {
-            Some(there) if there == bytes => return Ok(()),
-            Some(there) if earlier.has(&name) && !earlier.holds(&name, &there) => {
+        match existing {
+            Some(existing) if existing == bytes => return Ok(()),
+            Some(existing) if earlier.has(&name) && !earlier.holds(&name, &existing) => {
                 match self.purpose {
                     Purpose::Deck => self.changes.edited.push(name.clone()),
                     Purpose::Export => foreign.push(self.folder.join(&name)),
                 }
             }
-            Some(there) if !earlier.has(&name) && !is_marked(&there) => {
+            Some(existing) if !earlier.has(&name) && !is_marked(&existing) => {
                 foreign.push(self.folder.join(&name));
             }
             _ => {}
@@ -189,9 +190,9 @@ impl Output {
     /// Makes the folders inside the folder. The pages of a translation have one of their own.
     fn make_folders(&self) -> Result<(), Failure> {
         let names = self.changes.written.iter();
-        let inside = names.filter_map(|name| Some(name.rsplit_once('/')?.0));
+        let subfolders = names.filter_map(|name| Some(name.rsplit_once('/')?.0));
 
-        for folder in inside.collect::<BTreeSet<&str>>() {
+        for folder in subfolders.collect::<BTreeSet<&str>>() {
             disk::make_folder(&self.folder.join(folder))?;
         }
         Ok(())
@@ -199,7 +200,8 @@ impl Output {
 
     /// Moves the files to their final paths, and removes those that are no longer needed.
     pub fn publish(self) -> Result<OutputChanges, Failure> {
-        let again = |failure: Failure| failure.and("then run the command again to complete it");
+        let suggest_retry =
+            |failure: Failure| failure.and("then run the command again to complete it");
         let [earlier, next] = &self.ours;
         if self.changes.written.is_empty() && earlier == next {
             return Ok(self.changes);
@@ -214,23 +216,23 @@ impl Output {
         }
 
         // Until everything has been moved, the manifest lists both the old files and the new ones.
-        self.write_list(&earlier.and(next)).map_err(again)?;
+        self.write_list(&earlier.and(next)).map_err(suggest_retry)?;
 
         for name in &self.changes.written {
-            let place = self.folder.join(name);
-            let moved = disk::rename(&self.drafts.path().join(name), &place);
-            moved.map_err(|error| again(failure("write", &place, &error)))?;
+            let path = self.folder.join(name);
+            let moved = disk::rename(&self.drafts.path().join(name), &path);
+            moved.map_err(|error| suggest_retry(failure("write", &path, &error)))?;
         }
 
         for name in &self.changes.removed {
-            let place = self.folder.join(name);
-            disk::remove(&place).map_err(again)?;
+            let path = self.folder.join(name);
+            disk::remove(&path).map_err(suggest_retry)?;
             // With its last page, a translation loses its folder. `remove_dir` fails until then.
-            let around = place.parent().filter(|around| *around != self.folder);
-            around.map(fs::remove_dir);
+            let parent = path.parent().filter(|parent| *parent != self.folder);
+            parent.map(fs::remove_dir);
         }
 
-        self.write_list(next).map_err(again)?;
+        self.write_list(next).map_err(suggest_retry)?;
         Ok(self.changes)
     }
 
@@ -254,10 +256,10 @@ impl Output {
         })
     }
 
-    fn write_list(&self, ours: &FileRecord) -> Result<(), Failure> {
+    fn write_list(&self, manifest: &FileRecord) -> Result<(), Failure> {
         disk::replace(
             &self.folder.join(self.purpose.list()),
-            ours.print().as_bytes(),
+            manifest.print().as_bytes(),
         )
     }
 }
@@ -278,9 +280,9 @@ fn none_foreign(foreign: &[PathBuf]) -> Result<(), Failure> {
 /// Reads a file in an output folder, or returns `None` if there is none. Fails if a link leads to
 /// it.
 fn read(folder: &Path, name: &str) -> Result<Option<Vec<u8>>, Failure> {
-    for around in Path::new(name).ancestors().skip(1) {
-        if !around.as_os_str().is_empty() {
-            disk::no_link(&folder.join(around))?;
+    for ancestor in Path::new(name).ancestors().skip(1) {
+        if !ancestor.as_os_str().is_empty() {
+            disk::no_link(&folder.join(ancestor))?;
         }
     }
     disk::read_output(&folder.join(name))
@@ -289,12 +291,12 @@ fn read(folder: &Path, name: &str) -> Result<Option<Vec<u8>>, Failure> {
 /// Returns whether an earlier build has made `deck.html`. Then the next ones keep it up to date,
 /// because somebody may want to send it.
 pub fn has_single(folder: &Path) -> bool {
-    let list = disk::read_output(&folder.join(Purpose::Deck.list()))
+    let bytes = disk::read_output(&folder.join(Purpose::Deck.list()))
         .ok()
         .flatten()
         .unwrap_or_default();
-    let ours = FileRecord::parse(&String::from_utf8_lossy(&list));
-    ours.names().contains(SINGLE) && folder.join(SINGLE).exists()
+    let manifest = FileRecord::parse(&String::from_utf8_lossy(&bytes));
+    manifest.names().contains(SINGLE) && folder.join(SINGLE).exists()
 }
 
 /// Returns whether the contents of a file show that Synod wrote it.
@@ -307,11 +309,11 @@ fn is_marked(bytes: &[u8]) -> bool {
 }
 
 /// Returns the suffix for a message that names only the first of `n_files`.
-pub fn and_more(n: usize) -> String {
-    if n < 2 {
+pub fn and_more(n_files: usize) -> String {
+    if n_files < 2 {
         String::new()
     } else {
-        format!(" (and {} more like it)", n - 1)
+        format!(" (and {} more like it)", n_files - 1)
     }
 }
 
@@ -331,7 +333,7 @@ fn lock(folder: &Path, quiet: bool) -> Option<Handle> {
 
     // Another command may have replaced the folder since we opened it.
     let locked = Handle::from_file(file).ok()?;
-    if Handle::from_path(folder).is_ok_and(|there| there != locked) {
+    if Handle::from_path(folder).is_ok_and(|current| current != locked) {
         return lock(folder, quiet);
     }
     Some(locked)

@@ -21,15 +21,16 @@ const LETTER: [&str; 14] = [
 pub fn pdf(
     options: &Options,
     file: Option<PathBuf>,
-    choice: &str,
+    layout: &str,
     language: Option<&str>,
 ) -> Result<(), Failure> {
     let extras = Extras {
-        notes: choice == "notes",
+        notes: layout == "notes",
         ..Extras::default()
     };
-    let (mut site, before) = make(options, read(options, extras)?)?.ok_or(Failure::Mistakes)?;
-    files::keep(&options.content, &before, &site.checks);
+    let (mut site, previous_cache) =
+        make(options, read(options, extras)?)?.ok_or(Failure::Mistakes)?;
+    files::keep(&options.content, &previous_cache, &site.checks);
 
     if let Some(language) = language {
         site = site
@@ -46,7 +47,7 @@ pub fn pdf(
     // Without a window, browsers know no printer, and use Letter everywhere.
     let page = page.replacen("<html ", &format!("<html data-paper=\"{}\" ", paper()), 1);
     browser.keep(PAGE, with_spaces_in_bookmarks(&page).as_bytes())?;
-    let document = signed(&browser.print(&format!("{PAGE}#{choice}"))?);
+    let document = signed(&browser.print(&format!("{PAGE}#{layout}"))?);
 
     disk::replace(&file, &document)?;
     say(

@@ -43,29 +43,29 @@ pub fn picture(
     };
     may_be_replaced(file, "a picture", is_ours)?;
 
-    let ending = file
+    let extension = file
         .extension()
         .unwrap_or_default()
         .to_string_lossy()
         .to_lowercase();
-    let made = match ending.as_str() {
+    let bytes = match extension.as_str() {
         "png" => still(&picture, file)?,
         "gif" => film(&picture, file)?,
         _ => picture.svg.clone().into_bytes(),
     };
 
-    let made = signed(&made);
-    disk::replace(file, &made)?;
+    let bytes = signed(&bytes);
+    disk::replace(file, &bytes)?;
 
-    let (seconds, kilobytes) = (picture.length_ms.div_ceil(1000), made.len() / 1000);
-    let lasts = if ending == "png" {
+    let (seconds, kilobytes) = (picture.length_ms.div_ceil(1000), bytes.len() / 1000);
+    let description = if extension == "png" {
         "the end of the story".into()
     } else {
         format!("{seconds} s")
     };
     say(
         options,
-        &format!("{lasts} in {}, {kilobytes} kB\n", file.display()),
+        &format!("{description} in {}, {kilobytes} kB\n", file.display()),
     )
 }
 
@@ -78,7 +78,7 @@ fn still(picture: &Picture, file: &Path) -> Result<Vec<u8>, Failure> {
     browser.keep("still.html", page.as_bytes())?;
 
     // The window is a little higher than the picture, and has twice as many pixels.
-    let more = [
+    let extra_flags = [
         "--force-device-scale-factor=2",
         "--default-background-color=00000000",
     ];
@@ -87,24 +87,24 @@ fn still(picture: &Picture, file: &Path) -> Result<Vec<u8>, Failure> {
         height: size.height + EDGE,
         ..size
     };
-    let drawn = browser.draw("still.html", window, &more)?;
-    let part = [0, 0, 2 * size.width as usize, 2 * size.height as usize];
+    let drawn = browser.draw("still.html", window, &extra_flags)?;
+    let rect = [0, 0, 2 * size.width as usize, 2 * size.height as usize];
 
-    let still = Pixels::read(&drawn).and_then(|drawn| drawn.part(part)?.png());
+    let still = Pixels::read(&drawn).and_then(|drawn| drawn.part(rect)?.png());
     still.ok_or_else(unreadable)
 }
 
 /// Renders the story as a GIF file.
 fn film(picture: &Picture, file: &Path) -> Result<Vec<u8>, Failure> {
     let mut browser = Browser::find(file)?;
-    let moments: Vec<u32> = (0..picture.length_ms)
+    let frames: Vec<u32> = (0..picture.length_ms)
         .step_by(usize::from(MOMENT) * 10)
         .collect();
 
     let mut film = Film::default();
-    for moments in moments.chunks(MOMENTS_MAX) {
-        let moments: Vec<String> = moments.iter().map(|ms| at(&picture.svg, *ms)).collect();
-        for drawn in browser.draw_all(&moments, size(&picture.svg), STYLE)? {
+    for frames in frames.chunks(MOMENTS_MAX) {
+        let frames: Vec<String> = frames.iter().map(|ms| at(&picture.svg, *ms)).collect();
+        for drawn in browser.draw_all(&frames, size(&picture.svg), STYLE)? {
             film.add(drawn.ok_or_else(unreadable)?, MOMENT);
         }
     }
@@ -118,11 +118,11 @@ fn unreadable() -> Failure {
 
 /// Returns HTML that shows the picture at a time. A negative delay makes its animations start
 /// there.
-fn at(svg: &str, ms: u32) -> String {
+fn at(svg: &str, time_ms: u32) -> String {
     format!(
         "<div style=\"--at:-{}.{:03}s\">{svg}</div>",
-        ms / 1000,
-        ms % 1000
+        time_ms / 1000,
+        time_ms % 1000
     )
 }
 

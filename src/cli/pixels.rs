@@ -92,7 +92,7 @@ impl Pixels {
 
     /// Encodes the image as a PNG file with a palette. All pixels of a square block get the same
     /// colour.
-    fn coarse(&self, block: usize, n_colours: usize) -> Option<Vec<u8>> {
+    fn coarse(&self, block_size: usize, n_colours: usize) -> Option<Vec<u8>> {
         let opaque: Vec<u8> = self
             .colours()
             .flat_map(|[red, green, blue]| [red, green, blue, u8::MAX])
@@ -102,16 +102,16 @@ impl Pixels {
         let palette = NeuQuant::new(10, n_colours, &opaque);
 
         let mut indexes = Vec::with_capacity(self.width * self.height);
-        for y in (0..self.height).step_by(block) {
+        for y in (0..self.height).step_by(block_size) {
             let start = indexes.len();
-            for x in (0..self.width).step_by(block) {
-                let at = (y * self.width + x) * 4;
-                let index = u8::try_from(palette.index_of(&opaque[at..at + 4])).ok()?;
-                indexes.extend(std::iter::repeat_n(index, block.min(self.width - x)));
+            for x in (0..self.width).step_by(block_size) {
+                let offset = (y * self.width + x) * 4;
+                let index = u8::try_from(palette.index_of(&opaque[offset..offset + 4])).ok()?;
+                indexes.extend(std::iter::repeat_n(index, block_size.min(self.width - x)));
             }
 
             // The other rows of the block are the same.
-            for _ in 1..block.min(self.height - y) {
+            for _ in 1..block_size.min(self.height - y) {
                 indexes.extend_from_within(start..start + self.width);
             }
         }
@@ -145,9 +145,9 @@ impl Pixels {
 
     /// Returns the smallest rectangle that contains all differences from an image of the same size.
     fn differs(&self, other: &Pixels) -> Option<Part> {
-        let is_other = |y: &usize| self.row(*y) != other.row(*y);
-        let top = (0..self.height).find(is_other)?;
-        let bottom = (0..self.height).rfind(is_other)?;
+        let is_different = |y: &usize| self.row(*y) != other.row(*y);
+        let top = (0..self.height).find(is_different)?;
+        let bottom = (0..self.height).rfind(is_different)?;
 
         // Of each row, the first and the last pixel that differ.
         let edges = (top..=bottom).filter_map(|y| {
@@ -185,22 +185,26 @@ struct Change {
 
 impl Film {
     /// Adds a frame. If it equals the previous one, that one lasts longer instead.
-    pub fn add(&mut self, now: Pixels, lasts: u16) {
+    pub fn add(&mut self, frame: Pixels, centiseconds: u16) {
         let part = match &self.last {
-            Some(last) => last.differs(&now),
-            None => Some([0, 0, now.width, now.height]),
+            Some(last) => last.differs(&frame),
+            None => Some([0, 0, frame.width, frame.height]),
         };
-        let change = part.and_then(|at| {
-            let pixels = now.part(at)?;
-            Some(Change { at, pixels, lasts })
+        let change = part.and_then(|rect| {
+            let pixels = frame.part(rect)?;
+            Some(Change {
+                at: rect,
+                pixels,
+                lasts: centiseconds,
+            })
         });
 
         if let Some(change) = change {
             self.changes.push(change);
         } else if let Some(change) = self.changes.last_mut() {
-            change.lasts = change.lasts.saturating_add(lasts);
+            change.lasts = change.lasts.saturating_add(centiseconds);
         }
-        self.last = Some(now);
+        self.last = Some(frame);
     }
 
     /// Encodes the animation as a GIF file that loops. Returns `None` if it is empty or too large.
@@ -284,15 +288,15 @@ impl Palette {
         *known.entry(colour).or_insert_with(|| {
             let colours = (0..=u8::MAX).zip(colours.iter());
             let nearest = colours.min_by_key(|(_, other)| distance(**other, colour));
-            nearest.map_or(0, |(nth, _)| nth)
+            nearest.map_or(0, |(index, _)| index)
         })
     }
 }
 
-fn distance(one: [u8; 3], other: [u8; 3]) -> u32 {
-    let parts = one.into_iter().zip(other);
+fn distance(first: [u8; 3], second: [u8; 3]) -> u32 {
+    let parts = first.into_iter().zip(second);
     parts
-        .map(|(one, other)| u32::from(one.abs_diff(other)).pow(2))
+        .map(|(first, second)| u32::from(first.abs_diff(second)).pow(2))
         .sum()
 }
 

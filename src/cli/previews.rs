@@ -13,10 +13,10 @@ const SLIDES_MAX: usize = 24;
 const BYTES_MAX: usize = 290_000;
 
 /// Adds the pictures that the pages of a site and of its translations name.
-pub fn add(options: &Options, site: &mut Site, draws: bool) -> Result<(), Failure> {
-    add_own(options, "", site, draws)?;
+pub fn add(options: &Options, site: &mut Site, render_missing: bool) -> Result<(), Failure> {
+    add_own(options, "", site, render_missing)?;
     for (language, site) in &mut site.translations {
-        add_own(options, language, site, draws)?;
+        add_own(options, language, site, render_missing)?;
     }
     Ok(())
 }
@@ -24,15 +24,20 @@ pub fn add(options: &Options, site: &mut Site, draws: bool) -> Result<(), Failur
 /// Adds the pictures for one language, whose pages are in this subfolder of the output. If a page
 /// there is unchanged, its picture is reused. The others are drawn if `render_missing`, and
 /// otherwise left out until the next build.
-fn add_own(options: &Options, folder: &str, site: &mut Site, draws: bool) -> Result<(), Failure> {
+fn add_own(
+    options: &Options,
+    folder: &str,
+    site: &mut Site,
+    render_missing: bool,
+) -> Result<(), Failure> {
     let folder = options.out.join(folder);
     let mut missing = Vec::new();
 
     for page in site.previews.clone() {
         let name = preview::picture(&page);
-        let there = disk::read_output(&folder.join(&page))?;
-        let now = site.files.get(&page).map(Contents::bytes);
-        let is_same = there.as_deref() == now.as_deref();
+        let previous = disk::read_output(&folder.join(&page))?;
+        let current = site.files.get(&page).map(Contents::bytes);
+        let is_same = previous.as_deref() == current.as_deref();
 
         match disk::read_output(&folder.join(&name))?.filter(|_| is_same) {
             Some(picture) => drop(site.files.insert(name, picture.into())),
@@ -40,7 +45,7 @@ fn add_own(options: &Options, folder: &str, site: &mut Site, draws: bool) -> Res
         }
     }
 
-    if missing.is_empty() || !draws {
+    if missing.is_empty() || !render_missing {
         return Ok(());
     }
 
@@ -60,10 +65,10 @@ fn add_own(options: &Options, folder: &str, site: &mut Site, draws: bool) -> Res
                 .extend(drawn.map(|(name, picture)| (name, picture.into())));
         }
         Err(failure) => {
-            let why = failure.into_message();
+            let reason = failure.into_message();
             warn(
                 options,
-                &format!("links to this deck are shown without a picture: {why}"),
+                &format!("links to this deck are shown without a picture: {reason}"),
             );
         }
     }
@@ -85,9 +90,9 @@ fn drawn(
         // A slide in a frame with this name shows neither controls nor later sentences. A beat
         // beyond the last one reveals all points that appear one by one.
         let has_points = contents.text().contains("\" data-points>");
-        let end = if has_points { "#beat=99" } else { "" };
+        let fragment = if has_points { "#beat=99" } else { "" };
         frames.push(format!(
-            "<iframe name=\"synod-preview\" src=\"{page}{end}\"></iframe>"
+            "<iframe name=\"synod-preview\" src=\"{page}{fragment}\"></iframe>"
         ));
     }
 
@@ -99,6 +104,6 @@ fn drawn(
     let drawn = browser.draw_all(&frames, size, style)?;
     let pictures = pages.iter().zip(drawn);
     Ok(pictures
-        .filter_map(|(page, it)| Some((preview::picture(page), it?.png_within(BYTES_MAX)?)))
+        .filter_map(|(page, pixels)| Some((preview::picture(page), pixels?.png_within(BYTES_MAX)?)))
         .collect())
 }

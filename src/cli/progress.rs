@@ -113,13 +113,13 @@ impl<'a> ProgressLine<'a> {
             kept,
             ..
         } = verdict;
-        let took = self.took.get(&format!("{subject}: {searched}")).copied();
+        let elapsed = self.took.get(&format!("{subject}: {searched}")).copied();
 
         match self.verdicts {
             Verdicts::Result => {
                 self.clear();
                 let is_new = std::mem::replace(&mut self.subject, subject.clone()) != *subject;
-                let text = table::verdict(verdict, took, is_new);
+                let text = table::verdict(verdict, elapsed, is_new);
                 if self.failure.is_ok() {
                     self.failure = say(self.options, &text);
                 }
@@ -128,20 +128,22 @@ impl<'a> ProgressLine<'a> {
             // In a file or a pipe, the output must not depend on how fast the machine is.
             Verdicts::New if self.is_terminal && self.started.elapsed() > SILENCE => {
                 self.clear();
-                complain(&table::verdict_in_short(verdict, took));
+                complain(&table::verdict_in_short(verdict, elapsed));
             }
             Verdicts::New => {}
         }
     }
 
     fn show_state(&mut self, progress: Progress<'_>) {
-        let (silence, pause) = if self.is_terminal {
+        let (delay, interval) = if self.is_terminal {
             (SILENCE, PAUSE)
         } else {
             (LONG_PAUSE, LONG_PAUSE)
         };
-        let is_due = self.shown_at.is_none_or(|at| at.elapsed() > pause);
-        if self.options.quiet || !is_due || self.started.elapsed() < silence {
+        let is_due = self
+            .shown_at
+            .is_none_or(|updated| updated.elapsed() > interval);
+        if self.options.quiet || !is_due || self.started.elapsed() < delay {
             return;
         }
 

@@ -10,7 +10,12 @@ use crate::verify::Searches;
 use std::ops::ControlFlow;
 
 /// Prints the lines that make this run the story of a scene.
-pub fn print(options: &Options, name: &str, run: &Linked, stops: &[Stop]) -> Result<(), Failure> {
+pub fn print(
+    options: &Options,
+    scene_name: &str,
+    run: &Linked,
+    stops: &[Stop],
+) -> Result<(), Failure> {
     let mut inputs = files::read(options)?;
     inputs.searches = Searches::Later;
     let mut diagnostics = Diagnostics::new();
@@ -23,13 +28,20 @@ pub fn print(options: &Options, name: &str, run: &Linked, stops: &[Stop]) -> Res
     let scene = if any_mistake(&diagnostics) {
         None
     } else {
-        playing(&content.scenes, name, &inputs.content, &mut diagnostics)
+        playing(
+            &content.scenes,
+            scene_name,
+            &inputs.content,
+            &mut diagnostics,
+        )
     };
     let edits = scene.and_then(|(scene, play)| {
-        let recorded = record(scene, play, run, stops).map_err(|unwritten| unwritten.to_string());
+        let recorded = record(scene, play, run, stops).map_err(|error| error.to_string());
         let edits = recorded.and_then(|recording| recording.edits(scene));
-        let mistake = |why| Diagnostic::mistake(scene.place.clone(), why);
-        edits.map_err(|why| diagnostics.push(mistake(why))).ok()
+        let to_diagnostic = |message| Diagnostic::mistake(scene.place.clone(), message);
+        edits
+            .map_err(|message| diagnostics.push(to_diagnostic(message)))
+            .ok()
     });
 
     show_mistakes(options, &diagnostics);

@@ -34,7 +34,7 @@ pub fn write(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Failure> {
         )));
     }
 
-    let what = match lesson {
+    let description = match lesson {
         None => "a lesson of five slides".to_string(),
         Some(lesson) => format!("the lesson \u{201c}{}\u{201d}", lesson.title()),
     };
@@ -53,13 +53,13 @@ pub fn write(dir: &Path, lesson: Option<&Lesson>) -> Result<String, Failure> {
 
     // The deck comes last: once it is there, everything is.
     for name in ["dist", "content"] {
-        let place = dir.join(name);
-        let placed = disk::rename(&draft.path().join(name), &place);
-        placed.map_err(|error| failure("write", &place, &error))?;
+        let path = dir.join(name);
+        let moved = disk::rename(&draft.path().join(name), &path);
+        moved.map_err(|error| failure("write", &path, &error))?;
     }
 
     Ok(format!(
-        "{what} is in {}. To see it change while you write:\n\n  cd {} && synod watch --open\n",
+        "{description} is in {}. To see it change while you write:\n\n  cd {} && synod watch --open\n",
         dir.display(),
         pasted(&dir.to_string_lossy())
     ))

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 /// Formats the result of a search: its size and duration, then what it reached and how runs end.
 /// `elapsed` is `None` for a cached result.
-pub fn verdict(verdict: &Verdict, took: Option<Duration>, is_new_subject: bool) -> String {
+pub fn verdict(verdict: &Verdict, elapsed: Option<Duration>, is_new_subject: bool) -> String {
     let Verdict {
         subject,
         searched,
@@ -21,7 +21,7 @@ pub fn verdict(verdict: &Verdict, took: Option<Duration>, is_new_subject: bool) 
         String::new()
     };
 
-    let mut text = format!("{header}  {searched}\n    {}\n", seen(facts, took));
+    let mut text = format!("{header}  {searched}\n    {}\n", seen(facts, elapsed));
     if !facts.broken.is_empty() {
         text.push_str(&format!("    breaks: {}\n", facts.broken));
     }
@@ -45,38 +45,41 @@ pub fn verdict(verdict: &Verdict, took: Option<Duration>, is_new_subject: bool) 
 }
 
 /// Formats the result of a search on one line.
-pub fn verdict_in_short(verdict: &Verdict, took: Option<Duration>) -> String {
+pub fn verdict_in_short(verdict: &Verdict, elapsed: Option<Duration>) -> String {
     let Verdict {
         subject,
         searched,
         facts,
         ..
     } = verdict;
-    format!("{subject}: {searched}: {}\n", seen(facts, took))
+    format!("{subject}: {searched}: {}\n", seen(facts, elapsed))
 }
 
-fn seen(facts: &SearchResult, took: Option<Duration>) -> String {
-    let took = took.map_or("kept".to_string(), |took| {
-        format!("{:.1} s", took.as_secs_f64())
+fn seen(result: &SearchResult, elapsed: Option<Duration>) -> String {
+    let elapsed = elapsed.map_or("kept".to_string(), |elapsed| {
+        format!("{:.1} s", elapsed.as_secs_f64())
     });
-    let (visited, depth) = (facts.states, facts.depth);
-    let steps = |noun| counted(facts.transitions, noun);
+    let (visited, depth) = (result.states, result.depth);
+    let steps = |noun| counted(result.transitions, noun);
 
-    match (facts.counted, facts.complete) {
+    match (result.counted, result.complete) {
         (Unit::Walks, _) => {
-            let (walks, most) = (counted(visited, "random walk"), counted(depth, "step"));
-            format!("{walks} of up to {most}, {}, {took}", steps("step"))
+            let (walks, longest) = (counted(visited, "random walk"), counted(depth, "step"));
+            format!("{walks} of up to {longest}, {}, {elapsed}", steps("step"))
         }
         (Unit::Runs, _) => {
-            let (runs, most) = (counted(visited, "timed run"), counted(depth, "event"));
-            format!("{runs} of up to {most}, {}, {took}", steps("event"))
+            let (runs, longest) = (counted(visited, "timed run"), counted(depth, "event"));
+            format!("{runs} of up to {longest}, {}, {elapsed}", steps("event"))
         }
         (Unit::States, true) => {
             let states = counted(visited, "state");
-            format!("{states}, {}, depth {depth}, {took}", steps("transition"))
+            format!(
+                "{states}, {}, depth {depth}, {elapsed}",
+                steps("transition")
+            )
         }
         (Unit::States, false) => format!(
-            "{}, {}, {took}, incomplete: all states up to depth {depth}",
+            "{}, {}, {elapsed}, incomplete: all states up to depth {depth}",
             counted(visited, "state"),
             steps("transition")
         ),

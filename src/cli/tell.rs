@@ -17,16 +17,16 @@ pub fn tell(options: &Options, scene: Option<&str>) -> Result<(), Failure> {
     let mut on_progress = |_: Progress<'_>| ControlFlow::Continue(());
     let content = site::read_content(&inputs, &mut on_progress, &mut diagnostics);
 
-    let all = content
+    let playable = content
         .scenes
         .iter()
         .filter_map(|scene| Some((scene, scene.play.as_ref()?)));
-    let asked: Vec<(&Scene, &Play)> = match scene {
+    let selected: Vec<(&Scene, &Play)> = match scene {
         Some(_) if any_mistake(&diagnostics) => Vec::new(),
         Some(name) => playing(&content.scenes, name, &inputs.content, &mut diagnostics)
             .into_iter()
             .collect(),
-        None => all.collect(),
+        None => playable.collect(),
     };
 
     show_mistakes(options, &diagnostics);
@@ -35,8 +35,12 @@ pub fn tell(options: &Options, scene: Option<&str>) -> Result<(), Failure> {
     }
 
     let mut text = String::new();
-    for (one, play) in asked {
-        text.push_str(&format!("[scene.{}]\n{}", one.name, proof::read(play)));
+    for (selected_scene, play) in selected {
+        text.push_str(&format!(
+            "[scene.{}]\n{}",
+            selected_scene.name,
+            proof::read(play)
+        ));
         // Without a sentence, there is nothing to proofread yet.
         let beats = &play.story.beats;
         if scene.is_some() && !beats.is_empty() && beats.iter().all(|beat| beat.say.is_none()) {

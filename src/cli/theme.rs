@@ -27,9 +27,9 @@ pub fn theme(options: &Options, name: Option<&str>) -> Result<(), Failure> {
     disk::replace(&file, text.as_bytes())?;
 
     let (file, settings) = (file.display(), options.content.join("deck.toml"));
-    let use_it = format!(
+    let hint = format!(
         "To use it, write in {}:\n\n  theme = \"{name}\"\n",
         settings.display()
     );
-    say(options, &format!("the theme is in {file}. {use_it}"))
+    say(options, &format!("the theme is in {file}. {hint}"))
 }

@@ -14,43 +14,43 @@ pub fn trace(
     options: &Options,
     file: &Path,
     folder: Option<PathBuf>,
-    watches: bool,
-    opens: bool,
+    should_watch: bool,
+    should_open: bool,
 ) -> Result<(), Failure> {
     let trace_deck = TraceDeck::new(options, file, folder);
     let options = trace_deck.options.clone();
 
-    if watches {
-        let chosen = WatchOptions {
-            open: opens,
+    if should_watch {
+        let watch_options = WatchOptions {
+            open: should_open,
             port: DEFAULT_PORT,
             poll: false,
             notes: false,
         };
-        return watch::watch(&options, &chosen, Some(trace_deck), &[]);
+        return watch::watch(&options, &watch_options, Some(trace_deck), &[]);
     }
 
     let mut diagnostics = Diagnostics::new();
     let deck = trace_deck.write(&mut diagnostics)?;
     show_mistakes(&options, &diagnostics);
-    let (all, told) = deck.ok_or(Failure::Mistakes)?.states;
+    let (n_states, narrated) = deck.ok_or(Failure::Mistakes)?.states;
 
     build(&options, Extras::default())?;
     let index = options.out.join("index.html");
 
-    let states = counted(all, "state");
-    let told = if told < all {
-        format!("{told} of {states}")
+    let states = counted(n_states, "state");
+    let narrated = if narrated < n_states {
+        format!("{narrated} of {states}")
     } else {
         states
     };
 
     let (page, settings) = (index.display(), trace_deck.settings.display());
     let text =
-        format!("{told} in {page}. To tell them better, edit {settings} and run this again\n");
+        format!("{narrated} in {page}. To tell them better, edit {settings} and run this again\n");
     say(&options, &text)?;
 
-    if opens {
+    if should_open {
         open_page(&index);
     }
     Ok(())

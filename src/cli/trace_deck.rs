@@ -42,7 +42,9 @@ impl TraceDeck {
     /// Prepares a deck for the trace in `file`, or for the one that the settings in `file` name.
     /// Without a `folder`, the deck gets one that is named after the file.
     pub fn new(options: &Options, file: &Path, folder: Option<PathBuf>) -> TraceDeck {
-        let are_settings = file.extension().is_some_and(|ending| ending == "toml");
+        let are_settings = file
+            .extension()
+            .is_some_and(|extension| extension == "toml");
         let folder = folder.unwrap_or_else(|| {
             let name = name(file);
             // A file without an extension already occupies that name.
@@ -122,8 +124,8 @@ impl TraceDeck {
 
     fn stamps(&self) -> Vec<Stamp> {
         let stamp = |file: &PathBuf| {
-            let there = fs::metadata(file).ok()?;
-            Some((there.modified().ok()?, there.len()))
+            let metadata = fs::metadata(file).ok()?;
+            Some((metadata.modified().ok()?, metadata.len()))
         };
         self.files().iter().map(stamp).collect()
     }
@@ -149,10 +151,10 @@ impl TraceDeck {
         };
 
         let source = read::source(&file.display().to_string(), bytes);
-        let written = match read::read(&source) {
-            Ok(written) => written,
-            Err(mistake) => {
-                diagnostics.push(*mistake);
+        let raw_trace = match read::read(&source) {
+            Ok(raw_trace) => raw_trace,
+            Err(error) => {
+                diagnostics.push(*error);
                 return Ok(None);
             }
         };
@@ -161,7 +163,7 @@ impl TraceDeck {
             return Ok(None);
         }
 
-        let deck = trace::deck(&written, &settings, &name(&file), diagnostics);
+        let deck = trace::deck(&raw_trace, &settings, &name(&file), diagnostics);
         if let Some(deck) = &deck {
             let content = &self.options.content;
             let quiet = self.options.quiet;

@@ -27,27 +27,27 @@ pub fn translate(options: &Options, language: &str) -> Result<(), Failure> {
         return Err(Failure::Mistakes);
     }
 
-    let name = |ending| format!("{TRANSLATIONS}{language}.{ending}");
-    let there = TABLES
+    let name = |extension| format!("{TRANSLATIONS}{language}.{extension}");
+    let existing = TABLES
         .map(name)
         .into_iter()
         .find(|name| inputs.content.files.contains_key(name));
-    let name = there.clone().unwrap_or_else(|| name(TABLES[0]));
+    let name = existing.clone().unwrap_or_else(|| name(TABLES[0]));
     let path = options.content.join(&name);
-    let shown = path.display();
+    let display_path = path.display();
 
     if texts.n_texts == 0 {
         return say(
             options,
-            &format!("every text has its translation in {shown}\n"),
+            &format!("every text has its translation in {display_path}\n"),
         );
     }
 
     if !texts.rows.is_empty() {
-        if there.is_some() && !name.ends_with(".tsv") {
+        if existing.is_some() && !name.ends_with(".tsv") {
             say(
                 options,
-                &format!("copy these rows to the end of {shown}:\n\n"),
+                &format!("copy these rows to the end of {display_path}:\n\n"),
             )?;
             return print(anstream::stdout(), texts.rows.as_bytes());
         }
@@ -61,7 +61,7 @@ pub fn translate(options: &Options, language: &str) -> Result<(), Failure> {
     let n_texts = counted(texts.n_texts, "text");
     say(
         options,
-        &format!("{shown} has {n_texts} to translate, in the column `translation`\n"),
+        &format!("{display_path} has {n_texts} to translate, in the column `translation`\n"),
     )
 }
 

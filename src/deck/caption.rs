@@ -140,11 +140,11 @@ const IMAGE: char = '\u{3}';
 /// Renders a caption, without the speaker notes that other programs embed in it.
 pub fn read(
     cell: &Cell<'_>,
-    images: Images,
-    captions: &Captions<'_>,
+    placement: Images,
+    context: &Captions<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Caption {
-    let cell = &captions.translated(cell);
+    let cell = &context.translated(cell);
     let lines = markdown::lines_of(cell.text);
     let (public, warnings) = foreign::without_notes(&lines);
     diagnostics.extend(warnings.into_iter().map(|warning| {
@@ -153,16 +153,25 @@ pub fn read(
 
     let markdown = Markdown::of(&public);
     // In a text with columns, each image stays in its column.
-    let apart = (images == Images::Apart && !markdown.text.contains(COLUMN)).then(String::new);
+    let extracted_images =
+        (placement == Images::Apart && !markdown.text.contains(COLUMN)).then(String::new);
 
-    read_as(cell, &markdown, Kind::Caption, apart, captions, diagnostics).unwrap_or_default()
+    read_as(
+        cell,
+        &markdown,
+        Kind::Caption,
+        extracted_images,
+        context,
+        diagnostics,
+    )
+    .unwrap_or_default()
 }
 
 /// Renders a single line, such as a title. Invalid markup is shown as it is written.
-pub fn line(cell: &Cell<'_>, captions: &Captions<'_>, diagnostics: &mut Diagnostics) -> Caption {
-    let cell = &captions.translated(cell);
+pub fn line(cell: &Cell<'_>, context: &Captions<'_>, diagnostics: &mut Diagnostics) -> Caption {
+    let cell = &context.translated(cell);
     let markdown = Markdown::line(cell.text);
-    let line = read_as(cell, &markdown, Kind::Line, None, captions, diagnostics);
+    let line = read_as(cell, &markdown, Kind::Line, None, context, diagnostics);
     let Some(mut line) = line else {
         return as_text(cell);
     };
@@ -177,15 +186,15 @@ pub fn line(cell: &Cell<'_>, captions: &Captions<'_>, diagnostics: &mut Diagnost
 
 /// Renders speaker notes. Invalid markup is shown as it is written, and the plain text is the
 /// Markdown source.
-pub fn notes(cell: &Cell<'_>, captions: &Captions<'_>, diagnostics: &mut Diagnostics) -> Caption {
-    let cell = captions.translated(cell);
+pub fn notes(cell: &Cell<'_>, context: &Captions<'_>, diagnostics: &mut Diagnostics) -> Caption {
+    let cell = context.translated(cell);
     let cell = Cell {
         text: cell.text.trim(),
         place: cell.place.clone(),
     };
 
     let markdown = Markdown::of(cell.text);
-    let notes = read_as(&cell, &markdown, Kind::Notes, None, captions, diagnostics);
+    let notes = read_as(&cell, &markdown, Kind::Notes, None, context, diagnostics);
     let text = markdown::with_line_breaks(cell.text).into_owned();
     Caption {
         text,
@@ -209,21 +218,21 @@ fn read_as(
     cell: &Cell<'_>,
     markdown: &Markdown,
     kind: Kind,
-    apart: Option<String>,
-    captions: &Captions<'_>,
+    extracted_images: Option<String>,
+    context: &Captions<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Caption> {
     if cell.text.trim().is_empty() {
         return Some(Caption::default());
     }
 
-    let mut reader = Reader {
+    let mut renderer = Reader {
         cell,
-        captions,
+        captions: context,
         markdown,
         kind,
         punctuation: Punctuation::default(),
-        quotes: Quotes::of(captions.language),
+        quotes: Quotes::of(context.language),
         open: Vec::new(),
         notes: Vec::new(),
         is_note: false,
@@ -235,29 +244,29 @@ fn read_as(
         cell_end: 0,
         text: String::with_capacity(cell.text.len()),
         inside: Vec::new(),
-        apart,
+        apart: extracted_images,
         diagnostics,
     };
 
-    let events = reader.events()?;
+    let events = renderer.events()?;
     let mut html = String::with_capacity(cell.text.len() * 2);
     pulldown_cmark::html::push_html(&mut html, events.into_iter());
-    let html = web::in_new_tabs(&captions.sanitizer.clean(&tidy(&html)));
+    let html = web::in_new_tabs(&context.sanitizer.clean(&tidy(&html)));
 
     // Now that the text is sanitized, put the images back.
     let mut parts = html.trim_end().split(IMAGE);
     let mut html = parts.next().unwrap_or_default().to_string();
-    for (image, part) in reader.inside.iter().zip(parts) {
+    for (image, part) in renderer.inside.iter().zip(parts) {
         html.extend([image, part]);
     }
 
-    let text = clean(&reader.text).replace(COLUMN, "").trim().to_string();
+    let text = clean(&renderer.text).replace(COLUMN, "").trim().to_string();
     Some(Caption {
         html: in_columns(&with_signs_attached(&html)),
         text,
-        images_follow: reader.images_follow,
-        images_side: reader.images_side,
-        images: reader.apart.unwrap_or_default(),
+        images_follow: renderer.images_follow,
+        images_side: renderer.images_side,
+        images: renderer.apart.unwrap_or_default(),
     })
 }
 
@@ -511,17 +520,17 @@ impl<'a> Reader<'a> {
     /// Returns the superscript for a footnote. Footnotes are numbered in order of first mention.
     fn note(&mut self, name: &str) -> Event<'a> {
         let known = self.notes.iter().position(|note| note == name);
-        let nth = known.unwrap_or_else(|| {
+        let index = known.unwrap_or_else(|| {
             self.notes.push(name.to_string());
             self.notes.len() - 1
         });
 
-        Event::InlineHtml(format!("<sup>{}</sup>", nth + 1).into())
+        Event::InlineHtml(format!("<sup>{}</sup>", index + 1).into())
     }
 
     /// Loads an image and returns its placeholder, or `None` if it is extracted or has an error.
-    fn image(&mut self, written: &Written<'_>, range: Range<usize>) -> Option<Event<'a>> {
-        let name = written.name;
+    fn image(&mut self, raw: &Written<'_>, range: Range<usize>) -> Option<Event<'a>> {
+        let name = raw.name;
         let image = match Image::read(name, self.captions.files) {
             Ok(image) => image,
             Err((message, help)) => {
@@ -530,8 +539,8 @@ impl<'a> Reader<'a> {
             }
         };
 
-        let (side, described) = side_of(written.alt.trim());
-        if described.is_empty() {
+        let (side, description) = side_of(raw.alt.trim());
+        if description.is_empty() {
             let message = "this image has no description for people who cannot see it";
             let side = side.map_or(String::new(), |side| format!("{side}: "));
             let help =
@@ -545,10 +554,10 @@ impl<'a> Reader<'a> {
             self.diagnostics.push(warning);
         }
 
-        let mut html = image.html(described);
+        let mut html = image.html(description);
         // At depth 1, only its paragraph is open. Images in lists and tables are not extracted.
-        let Some(apart) = self.apart.as_mut().filter(|_| self.depth == 1) else {
-            if !written.title.is_empty() {
+        let Some(extracted) = self.apart.as_mut().filter(|_| self.depth == 1) else {
+            if !raw.title.is_empty() {
                 let message = "the words in quotation marks are not shown below this image";
                 let help = "in lists, tables, columns and `more`, write them as a line of text";
                 self.warn(range, message, help);
@@ -557,15 +566,15 @@ impl<'a> Reader<'a> {
             return Some(Event::Text(IMAGE.into()));
         };
 
-        if !written.title.is_empty() {
-            let title = escaped(&clean(written.title));
+        if !raw.title.is_empty() {
+            let title = escaped(&clean(raw.title));
             html = format!("<figure>{html}<figcaption>{title}</figcaption></figure>");
         }
-        if apart.is_empty() {
+        if extracted.is_empty() {
             self.images_follow = !self.text.trim().is_empty();
         }
 
-        apart.push_str(&html);
+        extracted.push_str(&html);
         self.images_side = self.images_side.or(side);
         None
     }
@@ -621,16 +630,16 @@ impl<'a> Reader<'a> {
                 self.text.push_str(&formula::plain(&mathml));
                 Some(Event::InlineHtml(mathml.into()))
             }
-            Err(wrong) => {
+            Err(error) => {
                 // Skip the dollar signs. The error's range applies only if the parser has passed on
                 // the formula unchanged.
                 let start = range.start + if display == MathDisplay::Block { 2 } else { 1 };
                 let is_verbatim = self.markdown.text[start..].starts_with(latex);
-                let part = start + wrong.range.start..start + wrong.range.end;
+                let part = start + error.range.start..start + error.range.end;
 
                 let help = "formulas are written in LaTeX, like `$\\frac{n}{2}$`; for an amount of \
                             money, write `\\$`";
-                self.mistake(if is_verbatim { part } else { range }, wrong.message, help);
+                self.mistake(if is_verbatim { part } else { range }, error.message, help);
                 None
             }
         }
@@ -866,16 +875,13 @@ impl<'a> Reader<'a> {
 
     /// Reports an error, or only a warning if the text is lenient.
     fn mistake(&mut self, range: Range<usize>, message: impl Into<String>, help: impl Into<Help>) {
-        let mistake = Diagnostic::mistake(self.place(range), message).help(help);
+        let error = Diagnostic::mistake(self.place(range), message).help(help);
         let severity = if self.is_lenient() {
             Severity::Warning
         } else {
-            mistake.severity
+            error.severity
         };
-        self.diagnostics.push(Diagnostic {
-            severity,
-            ..mistake
-        });
+        self.diagnostics.push(Diagnostic { severity, ..error });
     }
 
     /// Converts a range of the prepared Markdown to a span in the source file.
@@ -917,26 +923,32 @@ fn with_signs_attached(html: &str) -> Cow<'_, str> {
         return html.into();
     }
 
-    let mut made = String::with_capacity(html.len());
+    let mut output = String::with_capacity(html.len());
     let mut rest = html;
     while let Some(end) = rest.find(END) {
         let (formula, after) = rest.split_at(end + END.len());
-        let is_sign = |letter: char| ",.;:!?)".contains(letter);
-        let signs = after.len() - after.trim_start_matches(is_sign).len();
-        let start = formula.rfind("<math>").filter(|_| signs > 0);
+        let is_punctuation = |letter: char| ",.;:!?)".contains(letter);
+        let punctuation_len = after.len() - after.trim_start_matches(is_punctuation).len();
+        let start = formula.rfind("<math>").filter(|_| punctuation_len > 0);
 
         if let Some(start) = start {
             let (before, formula) = formula.split_at(start);
-            made.extend([before, "<nobr>", formula, &after[..signs], "</nobr>"]);
+            output.extend([
+                before,
+                "<nobr>",
+                formula,
+                &after[..punctuation_len],
+                "</nobr>",
+            ]);
         } else {
-            made.extend([formula, &after[..signs]]);
+            output.extend([formula, &after[..punctuation_len]]);
         }
 
-        rest = &after[signs..];
+        rest = &after[punctuation_len..];
     }
 
-    made.push_str(rest);
-    made.into()
+    output.push_str(rest);
+    output.into()
 }
 
 /// Splits HTML into columns at the paragraphs that begin with [`COLUMN_MARKER`].
@@ -1043,7 +1055,7 @@ fn in_colour<'e>(event: Event<'e>, roles: &CaptionRoles) -> Event<'e> {
 }
 
 /// Replaces the target of a link to a slide with the file name of its page.
-fn to_page<'e>(event: Event<'e>, captions: &Captions<'_>) -> Event<'e> {
+fn to_page<'e>(event: Event<'e>, context: &Captions<'_>) -> Event<'e> {
     let Event::Start(Tag::Link {
         link_type,
         mut dest_url,
@@ -1055,7 +1067,7 @@ fn to_page<'e>(event: Event<'e>, captions: &Captions<'_>) -> Event<'e> {
     };
 
     let (name, fragment) = dest_url.split_at(dest_url.find('#').unwrap_or(dest_url.len()));
-    if let Some(page) = (captions.page)(name) {
+    if let Some(page) = (context.page)(name) {
         dest_url = (page + fragment).into();
     }
 
@@ -1130,7 +1142,7 @@ mod tests {
     fn read_with(
         language: &str,
         text: &str,
-        read: impl Fn(&Cell<'_>, &Captions<'_>, &mut Diagnostics) -> Caption,
+        render: impl Fn(&Cell<'_>, &Captions<'_>, &mut Diagnostics) -> Caption,
     ) -> (Caption, Diagnostics) {
         let mut diagnostics = Vec::new();
         let source = Source::read("slides.tsv", text.as_bytes(), &mut diagnostics);
@@ -1142,7 +1154,7 @@ mod tests {
         roles.classes.insert("participant".to_string(), "replica");
         let drawing = "<svg xmlns='http://www.w3.org/2000/svg' width='40px' height='30'/>";
         let files = ["a.svg", "my ledger.svg"].map(|name| (name.to_string(), drawing.into()));
-        let captions = Captions {
+        let context = Captions {
             page: &|page| matches!(page, "16.html" | "promise").then(|| "16.html".to_string()),
             keeps_lines: true,
             roles: &roles,
@@ -1151,7 +1163,7 @@ mod tests {
             sanitizer: &Sanitizer::new(),
             translation: None,
         };
-        let caption = read(&cell, &captions, &mut diagnostics);
+        let caption = render(&cell, &context, &mut diagnostics);
         (caption, diagnostics)
     }
 
@@ -1338,9 +1350,9 @@ mod tests {
                 "{text}"
             );
         }
-        let (html, mistakes) = caption("$\\begin{cases} 1 & a \\\\ \\color{red}2\\! \\end{cases}$");
+        let (html, errors) = caption("$\\begin{cases} 1 & a \\\\ \\color{red}2\\! \\end{cases}$");
         assert!(
-            html.contains("text-align: left") && mistakes.is_empty(),
+            html.contains("text-align: left") && errors.is_empty(),
             "{html}"
         );
         assert!(
@@ -1531,10 +1543,10 @@ mod tests {
             ("a <span class='proposer'>b", "this span is never closed"),
             ("a </span> b", "there is no `<span>` for this `</span>`"),
         ] {
-            let (html, mistakes) = caption(text);
+            let (html, errors) = caption(text);
             assert!(
-                mistakes.iter().any(|one| one.contains(expected)),
-                "{text}: {mistakes:?}"
+                errors.iter().any(|error| error.contains(expected)),
+                "{text}: {errors:?}"
             );
             for bad in [
                 "<script",

@@ -17,33 +17,33 @@ pub fn coloured<'c>(
 ) -> String {
     let text = &source.text;
     let mut html = String::new();
-    let mut at = range.start;
+    let mut offset = range.start;
 
     for (part, colour) in colours(source, range.clone(), |word| class_of(word).is_some()) {
-        let (before, written) = (&text[at..part.start], &text[part.clone()]);
-        at = part.end;
+        let (before, token) = (&text[offset..part.start], &text[part.clone()]);
+        offset = part.end;
         if colour == Colour::Label {
             // The stylesheet moves labels to the end of their line, so the space before them does
             // not matter. The `@` and an `off` after the label are for authors only.
-            let name = written[1..].split(' ').next().unwrap_or_default();
+            let name = token[1..].split(' ').next().unwrap_or_default();
             html.push_str(&format!("{} <u>{name}</u>", escaped(before.trim_end())));
             continue;
         }
 
         html.push_str(&escaped(before));
-        let written = escaped(written);
+        let token = escaped(token);
         match colour {
-            Colour::Keyword => html.extend(["<b>", &written, "</b>"]),
-            Colour::Text => html.extend(["<i>", &written, "</i>"]),
-            Colour::Comment => html.extend(["<em>", &written, "</em>"]),
+            Colour::Keyword => html.extend(["<b>", &token, "</b>"]),
+            Colour::Text => html.extend(["<i>", &token, "</i>"]),
+            Colour::Comment => html.extend(["<em>", &token, "</em>"]),
             Colour::Role | Colour::Label => {
-                let class = class_of(&written).unwrap_or_default();
-                html.extend(["<span class='", class, "'>", &written, "</span>"]);
+                let class = class_of(&token).unwrap_or_default();
+                html.extend(["<span class='", class, "'>", &token, "</span>"]);
             }
         }
     }
 
-    html.push_str(&escaped(text[at..range.end].trim_end()));
+    html.push_str(&escaped(text[offset..range.end].trim_end()));
     html
 }
 

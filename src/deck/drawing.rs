@@ -41,10 +41,10 @@ pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option
     };
 
     // Some programs write the namespace as an entity: `&ns_svg;`.
-    let is_ours = attributes
+    let is_svg_namespace = attributes
         .get(namespace)
-        .is_some_and(|it| **it == *SVG || it.starts_with('&'));
-    if name != "svg" || !is_ours {
+        .is_some_and(|value| **value == *SVG || value.starts_with('&'));
+    if name != "svg" || !is_svg_namespace {
         return None;
     }
 
@@ -60,24 +60,25 @@ pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option
             continue;
         }
 
-        let address = ["href", "xlink:href"]
+        let url = ["href", "xlink:href"]
             .iter()
             .find_map(|name| attributes.get(*name));
-        let Some(address) = address.filter(|it| !it.starts_with(['#']) && !it.starts_with("data:"))
+        let Some(url) =
+            url.filter(|value| !value.starts_with(['#']) && !value.starts_with("data:"))
         else {
             continue;
         };
 
-        match linked(address, path, files) {
-            Some(photo) => {
+        match linked(url, path, files) {
+            Some(data_url) => {
                 for quote in ['"', '\''] {
-                    let written = format!("{quote}{address}{quote}");
+                    let quoted = format!("{quote}{url}{quote}");
                     drawing.text = drawing
                         .text
-                        .replace(&written, &format!("{quote}{photo}{quote}"));
+                        .replace(&quoted, &format!("{quote}{data_url}{quote}"));
                 }
             }
-            None => drawing.missing.push(address.to_string()),
+            None => drawing.missing.push(url.to_string()),
         }
     }
 
@@ -86,14 +87,13 @@ pub fn read(text: &str, path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option
 
 /// Returns the image that an SVG links to, as a `data:` URL. Drawing programs often write its
 /// absolute path on the author's machine, so any file of the same name will do.
-fn linked(address: &str, drawing: &str, files: &BTreeMap<String, Vec<u8>>) -> Option<String> {
-    let address =
-        photo::composed(&percent_decode_str(address).decode_utf8_lossy()).replace('\\', "/");
+fn linked(url: &str, svg_path: &str, files: &BTreeMap<String, Vec<u8>>) -> Option<String> {
+    let url = photo::composed(&percent_decode_str(url).decode_utf8_lossy()).replace('\\', "/");
 
     // A URL is relative to the folder of the SVG.
-    let mut folders: Vec<&str> = drawing.split('/').collect();
+    let mut folders: Vec<&str> = svg_path.split('/').collect();
     folders.pop();
-    for part in address.split('/') {
+    for part in url.split('/') {
         match part {
             "." => {}
             ".." => drop(folders.pop()),
@@ -101,11 +101,14 @@ fn linked(address: &str, drawing: &str, files: &BTreeMap<String, Vec<u8>>) -> Op
         }
     }
 
-    let name = address.rsplit('/').next();
+    let name = url.rsplit('/').next();
     let is_named = |path: &String| path.rsplit('/').next() == name;
-    let bytes = files
-        .get(&folders.join("/"))
-        .or_else(|| files.iter().find(|(path, _)| is_named(path)).map(|it| it.1))?;
+    let bytes = files.get(&folders.join("/")).or_else(|| {
+        files
+            .iter()
+            .find(|(path, _)| is_named(path))
+            .map(|entry| entry.1)
+    })?;
     photo::address(bytes)
 }
 

@@ -82,7 +82,7 @@ fn is_hidden(attributes: &str) -> bool {
 
     let mut words = attributes
         .split([' ', '{', '}'])
-        .filter(|it| !it.is_empty());
+        .filter(|attribute| !attribute.is_empty());
     let first = words.next().map(|word| word.trim_start_matches('.'));
     let mut classes = first
         .into_iter()
@@ -188,20 +188,20 @@ const INLINE: [(&[&str], &str, &str); 5] = [
 pub fn in_text(text: &str, range: Range<usize>) -> impl Iterator<Item = Warning> {
     let bytes = text.as_bytes();
     // All markup begins with one of these ASCII characters, so each offset is a character boundary.
-    let starts = range.filter(|at| matches!(bytes[*at], b'\\' | b'{' | b':' | b'<' | b'='));
+    let starts = range.filter(|offset| matches!(bytes[*offset], b'\\' | b'{' | b':' | b'<' | b'='));
 
-    starts.filter_map(move |at| {
-        let (before, rest) = text.split_at(at);
+    starts.filter_map(move |offset| {
+        let (before, rest) = text.split_at(offset);
         if before.ends_with('\\') {
             return None;
         }
         if let Some(length) = highlight(before, rest) {
             let help = "write it in bold: `**word**`";
-            return Some(shown_as_typed(at..at + length, "a highlight", help));
+            return Some(shown_as_typed(offset..offset + length, "a highlight", help));
         }
         INLINE.iter().find_map(|(marks, meaning, help)| {
             let mark = marks.iter().find(|mark| rest.starts_with(**mark))?;
-            Some(shown_as_typed(at..at + mark.len(), meaning, help))
+            Some(shown_as_typed(offset..offset + mark.len(), meaning, help))
         })
     })
 }

@@ -26,7 +26,7 @@ pub fn mathml(latex: &str, display: MathDisplay) -> Result<String, WrongFormula>
     }
 
     match LatexToMathML::default().convert_with_local_state(latex, display) {
-        Ok(made) => Ok(made.mathml),
+        Ok(converted) => Ok(converted.mathml),
         Err(error) => {
             // Callers slice with this range, so use the library's only if it is valid.
             let range = latex

@@ -57,15 +57,17 @@ impl Image {
     }
 
     /// Returns an `<img>` element with the alt text `description`.
-    pub fn html(&self, described: &str) -> String {
+    pub fn html(&self, description: &str) -> String {
         let Image {
             address,
             width,
             height,
             ..
         } = self;
-        let described = escaped(described).replace('"', "&quot;");
-        format!("<img src=\"{address}\" alt=\"{described}\" width=\"{width}\" height=\"{height}\">")
+        let description = escaped(description).replace('"', "&quot;");
+        format!(
+            "<img src=\"{address}\" alt=\"{description}\" width=\"{width}\" height=\"{height}\">"
+        )
     }
 
     /// Returns the CSS declarations that make the image an element's background, with its aspect
@@ -88,45 +90,45 @@ fn find<'f>(
     path: &str,
     files: &'f BTreeMap<String, Vec<u8>>,
 ) -> Result<&'f [u8], (String, Help)> {
-    let wrong = |message: &str, help: &str| Err((format!("`{name}` {message}"), help.into()));
+    let error = |message: &str, help: &str| Err((format!("`{name}` {message}"), help.into()));
 
     if path.contains("//") || path.starts_with("data:") {
         let help = "save the image beside `slides.tsv`, and write the name of that file";
-        return wrong("is on the web, and slides load nothing from there", help);
+        return error("is on the web, and slides load nothing from there", help);
     }
     if path.starts_with('/') || path.contains(':') || path.split('/').any(|part| part == "..") {
         let help = "copy the image into that folder, beside `slides.tsv`";
-        return wrong("is outside the folder of the deck", help);
+        return error("is outside the folder of the deck", help);
     }
     if !is_image(path) {
         let help = "save it as PNG, JPEG or SVG";
-        return wrong("is not an image that browsers can show", help);
+        return error("is not an image that browsers can show", help);
     }
     let depth = path.matches('/').count();
     if depth > DEPTH_MAX {
         let message = format!("is more than {DEPTH_MAX} folders deep");
-        return wrong(&message, "move it closer to `slides.tsv`");
+        return error(&message, "move it closer to `slides.tsv`");
     }
 
     files.get(path).map(Vec::as_slice).ok_or_else(|| {
         let names = files.keys().map(String::as_str);
-        let mut remedy = suggest::remedy(path, names.filter(|name| is_image(name)));
+        let mut hint = suggest::remedy(path, names.filter(|name| is_image(name)));
         // Nested folders may hold anything, so files beyond the limits are skipped there.
         if depth > 1 {
-            remedy.text += &format!(
+            hint.text += &format!(
                 " (in nested folders, Synod skips images above {} MB, and stops at {} MB in all)",
                 FILE_BYTES_MAX >> 20,
                 TOTAL_BYTES_MAX >> 20
             );
         }
-        (format!("there is no image `{name}`"), remedy)
+        (format!("there is no image `{name}`"), hint)
     })
 }
 
 /// Returns whether a file has the extension of an image that browsers can show.
 pub fn is_image(path: &str) -> bool {
-    let ending = path.rsplit('.').next().unwrap_or_default().to_lowercase();
-    ENDINGS.contains(&ending.as_str())
+    let extension = path.rsplit('.').next().unwrap_or_default().to_lowercase();
+    ENDINGS.contains(&extension.as_str())
 }
 
 /// The subtype of the media type of an SVG.
@@ -147,7 +149,7 @@ struct SizedImage<'a> {
 impl SizedImage<'_> {
     /// Returns the warnings about the image `name`, each with a hint.
     fn advice(&self, name: &str) -> Vec<(String, &'static str)> {
-        let mut advice: Vec<_> = self
+        let mut warnings: Vec<_> = self
             .missing
             .iter()
             .map(|photo| {
@@ -161,18 +163,18 @@ impl SizedImage<'_> {
 
         let (width, height) = (self.width, self.height);
         if width.max(height) > PIXELS_MAX && self.kind != DRAWING {
-            advice.push((
+            warnings.push((
                 format!("`{name}` has {width} × {height} pixels, more than any screen can show"),
                 "scale it down to a width of about 2000 pixels",
             ));
         } else if self.bytes.len() > BYTES_MAX {
             let megabytes = self.bytes.len() / 1_000_000;
-            advice.push((
+            warnings.push((
                 format!("`{name}` has {megabytes} MB, so its slide opens slowly"),
                 "save a photo as JPEG, and scale it down to a width of about 2000 pixels",
             ));
         }
-        advice
+        warnings
     }
 }
 

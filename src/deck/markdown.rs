@@ -61,9 +61,9 @@ impl Markdown {
         markdown
     }
 
-    fn empty(length: usize) -> Markdown {
+    fn empty(capacity: usize) -> Markdown {
         Markdown {
-            text: String::with_capacity(length),
+            text: String::with_capacity(capacity),
             added: Vec::new(),
         }
     }
@@ -105,12 +105,12 @@ impl Markdown {
     fn copy(&mut self, lines: &str, part: Range<usize>) {
         let mut done = part.start;
 
-        while let Some(address) = web::typed(lines, done..part.end) {
-            self.text.push_str(&lines[done..address.start]);
+        while let Some(url) = web::typed(lines, done..part.end) {
+            self.text.push_str(&lines[done..url.start]);
             self.add("<");
-            self.text.push_str(&lines[address.clone()]);
+            self.text.push_str(&lines[url.clone()]);
             self.add(">");
-            done = address.end;
+            done = url.end;
         }
 
         self.text.push_str(&lines[done..part.end]);
@@ -118,14 +118,14 @@ impl Markdown {
 
     /// Appends characters that are not in the cell, and records their offsets.
     fn add(&mut self, characters: &str) {
-        let at = self.text.len();
-        self.added.extend(at..at + characters.len());
+        let offset = self.text.len();
+        self.added.extend(offset..offset + characters.len());
         self.text.push_str(characters);
     }
 
     /// Converts an offset in the prepared text to the offset in the cell.
-    pub fn in_cell(&self, at: usize) -> usize {
-        at - self.added.partition_point(|added| *added < at)
+    pub fn in_cell(&self, offset: usize) -> usize {
+        offset - self.added.partition_point(|added| *added < offset)
     }
 }
 
@@ -207,7 +207,7 @@ fn with_plain_mark(line: &str) -> String {
 
     let after = after
         .strip_prefix(signs)
-        .and_then(|it| it.strip_prefix([' ', NO_BREAK_SPACE]));
+        .and_then(|tail| tail.strip_prefix([' ', NO_BREAK_SPACE]));
     // A no-break space has two bytes in UTF-8, so it becomes two spaces.
     let (mark, rest) = line.split_at(line.len() - after.unwrap_or(line).len());
     mark.replace(NO_BREAK_SPACE, "  ") + rest
@@ -249,15 +249,15 @@ fn beside_dollar(before: Option<char>, after: Option<char>) -> (&'static str, &'
 /// Returns the end of the word around `offset`, and whether its dollar signs begin shell variables,
 /// as in `$HOME/$USER`: there are several, each is followed by a name, and all but the first come
 /// after a separator, which would not end a formula.
-fn variables_of(text: &str, at: usize) -> (usize, bool) {
-    let start = at
-        - text[..at]
+fn variables_of(text: &str, offset: usize) -> (usize, bool) {
+    let start = offset
+        - text[..offset]
             .rsplit(char::is_whitespace)
             .next()
             .map_or(0, str::len);
-    let end = text[at..]
+    let end = text[offset..]
         .find(char::is_whitespace)
-        .map_or(text.len(), |space| at + space);
+        .map_or(text.len(), |space| offset + space);
 
     let mut parts = text[start..end].split('$');
     let mut before = parts.next().unwrap_or_default();
@@ -265,8 +265,8 @@ fn variables_of(text: &str, at: usize) -> (usize, bool) {
 
     for part in parts {
         let is_named = part.starts_with(|c: char| c.is_ascii_alphabetic() || "_{(".contains(c));
-        let is_apart = before.ends_with(|c| "/:;,.=+-&|@~<>(\"".contains(c));
-        if !is_named || n_variables > 0 && !is_apart {
+        let follows_separator = before.ends_with(|c| "/:;,.=+-&|@~<>(\"".contains(c));
+        if !is_named || n_variables > 0 && !follows_separator {
             return (end, false);
         }
 

@@ -33,8 +33,8 @@ impl PageNames {
 
     /// Returns an unused page name that is derived from `text`, or `None` if that has no Latin
     /// letter.
-    pub fn give(&mut self, about: &str) -> Option<String> {
-        let name = short(about)?;
+    pub fn give(&mut self, text: &str) -> Option<String> {
+        let name = short(text)?;
 
         let mut count = self.given.get(&name).map_or(1, |count| count + 1);
         let mut unique = name.clone();
@@ -63,7 +63,7 @@ fn short(text: &str) -> Option<String> {
 
     let letters: String = plain
         .nfkd()
-        .filter(|it| !is_combining_mark(*it) && !matches!(it, '\'' | '’'))
+        .filter(|character| !is_combining_mark(*character) && !matches!(character, '\'' | '’'))
         .flat_map(char::to_lowercase)
         .collect();
 

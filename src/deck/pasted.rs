@@ -49,16 +49,22 @@ impl CodeFence {
     /// Advances past `line`, and returns whether it is code or a fence.
     pub fn contains(&mut self, line: &str) -> bool {
         let line = line.trim_start();
-        let Some(sign) = line.chars().next().filter(|sign| matches!(sign, '`' | '~')) else {
+        let Some(fence_char) = line
+            .chars()
+            .next()
+            .filter(|fence_char| matches!(fence_char, '`' | '~'))
+        else {
             return self.open.is_some();
         };
-        let rest = line.trim_start_matches(sign);
+        let rest = line.trim_start_matches(fence_char);
         let length = line.len() - rest.len();
 
         match self.open {
-            None if length < 3 || rest.contains(sign) => return false,
-            None => self.open = Some((sign, length)),
-            Some((open, least)) if sign == open && length >= least && rest.trim().is_empty() => {
+            None if length < 3 || rest.contains(fence_char) => return false,
+            None => self.open = Some((fence_char, length)),
+            Some((open, min_length))
+                if fence_char == open && length >= min_length && rest.trim().is_empty() =>
+            {
                 self.open = None;
             }
             Some(_) => {}
@@ -70,7 +76,7 @@ impl CodeFence {
 /// Converts the bullets and column markers of a text, line by line.
 pub fn lines(text: &str) -> Vec<Line<'_>> {
     let has_dashes = text.lines().filter(|line| is_point(line, DASHES)).count() > 1;
-    let signs = if has_dashes {
+    let bullets = if has_dashes {
         [SIGNS, DASHES].concat()
     } else {
         SIGNS.to_string()
@@ -94,19 +100,19 @@ pub fn lines(text: &str) -> Vec<Line<'_>> {
             }
 
             let words = line.trim_start_matches([' ', '\t', NO_BREAK_SPACE]);
-            if !is_point(words, &signs) && !words.starts_with(WORD) {
+            if !is_point(words, &bullets) && !words.starts_with(WORD) {
                 return Line::as_written(line);
             }
 
-            let sign = words.chars().next().unwrap_or_default();
-            let known = levels.iter().position(|level| *level == sign);
+            let bullet = words.chars().next().unwrap_or_default();
+            let known = levels.iter().position(|level| *level == bullet);
             let depth = known.unwrap_or_else(|| {
-                levels.push(sign);
+                levels.push(bullet);
                 levels.len() - 1
             });
             Line {
                 depth,
-                text: point(line, words, sign).into(),
+                text: point(line, words, bullet).into(),
                 is_apart: false,
             }
         })
@@ -114,18 +120,20 @@ pub fn lines(text: &str) -> Vec<Line<'_>> {
 }
 
 /// Returns whether a line begins with one of `bullets` and a space.
-fn is_point(line: &str, signs: &str) -> bool {
+fn is_point(line: &str, bullets: &str) -> bool {
     let mut letters = line.chars();
-    letters.next().is_some_and(|sign| signs.contains(sign))
+    letters
+        .next()
+        .is_some_and(|bullet| bullets.contains(bullet))
         && letters.next().is_some_and(char::is_whitespace)
 }
 
 /// Replaces the bullet of a line with `- `, and pads with fillers to keep its length. `trimmed` is
 /// the line without indentation.
-fn point(line: &str, words: &str, sign: char) -> String {
-    let text = words[sign.len_utf8()..].trim_start_matches([' ', '\t', NO_BREAK_SPACE]);
-    let fill = line.len() - text.len() - 2;
-    format!("- {}{text}", SPACE.to_string().repeat(fill))
+fn point(line: &str, trimmed: &str, bullet: char) -> String {
+    let text = trimmed[bullet.len_utf8()..].trim_start_matches([' ', '\t', NO_BREAK_SPACE]);
+    let padding = line.len() - text.len() - 2;
+    format!("- {}{text}", SPACE.to_string().repeat(padding))
 }
 
 /// Converts a column marker of Slidev (`::right::`) or Pandoc (`::: {.column}`). Any other `:::`
@@ -146,29 +154,29 @@ fn column(line: &str) -> Option<String> {
 /// Replaces `\(…\)` and `\[…\]` around formulas with Markdown's dollar signs. Around anything else,
 /// they are just escaped brackets.
 pub fn with_formulas(text: &str) -> Cow<'_, str> {
-    let mut made = String::new();
+    let mut output = String::new();
     let mut done = 0;
     while let Some(found) = text[done..].find(r"\") {
         let start = done + found;
         let is_code = text[..start].matches('`').count() % 2 == 1;
         let formula = formula(&text[start..]).filter(|_| !is_code);
-        let (written, length) = formula.unwrap_or_else(|| (r"\".to_string(), 1));
+        let (replacement, length) = formula.unwrap_or_else(|| (r"\".to_string(), 1));
 
-        made.push_str(&text[done..start]);
-        made.push_str(&written);
+        output.push_str(&text[done..start]);
+        output.push_str(&replacement);
         done = start + length;
     }
 
     if done == 0 {
         return text.into();
     }
-    made.push_str(&text[done..]);
-    made.into()
+    output.push_str(&text[done..]);
+    output.into()
 }
 
 /// Converts the formula at the start of `text` to dollar signs, and returns it with its length.
 fn formula(text: &str) -> Option<(String, usize)> {
-    let (end, sign) = match text.get(..2)? {
+    let (end, dollars) = match text.get(..2)? {
         r"\(" => (r"\)", "$"),
         r"\[" => (r"\]", "$$"),
         _ => return None,
@@ -186,16 +194,16 @@ fn formula(text: &str) -> Option<(String, usize)> {
 
     // Markdown needs the dollar signs directly around the formula, so the padding goes outside.
     // Each original delimiter has two bytes.
-    let fill = |length: usize| LETTER.to_string().repeat(length + 2 - sign.len());
+    let fill = |length: usize| LETTER.to_string().repeat(length + 2 - dollars.len());
     let before = inner.len() - inner.trim_start().len();
     let after = inner.len() - inner.trim_end().len();
-    let written = format!(
-        "{}{sign}{}{sign}{}",
+    let converted = format!(
+        "{}{dollars}{}{dollars}{}",
         fill(before),
         inner.trim(),
         fill(after)
     );
-    Some((written, inner.len() + 4))
+    Some((converted, inner.len() + 4))
 }
 
 #[cfg(test)]

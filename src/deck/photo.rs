@@ -11,11 +11,11 @@ pub fn composed(name: &str) -> String {
 }
 
 /// Encodes a raster image as a `data:` URL. Returns `None` if the format is not supported.
-pub fn address(photo: &[u8]) -> Option<String> {
-    let (kind, _, _) = size(photo)?;
+pub fn address(image_bytes: &[u8]) -> Option<String> {
+    let (kind, _, _) = size(image_bytes)?;
     Some(format!(
         "data:image/{kind};base64,{}",
-        BASE64_STANDARD.encode(photo)
+        BASE64_STANDARD.encode(image_bytes)
     ))
 }
 

@@ -19,31 +19,37 @@ pub struct SceneNames<'a> {
 /// rows name a scene.
 pub fn shown<'a>(
     scenes: &SceneNames<'a>,
-    named: Vec<(u32, Cell<'a>)>,
+    scene_cells: Vec<(u32, Cell<'a>)>,
     diagnostics: &mut Diagnostics,
 ) -> BTreeMap<u32, &'a str> {
     let names: BTreeSet<&str> = scenes.slides.iter().map(|(name, _)| *name).collect();
-    let mut shown = BTreeMap::new();
+    let mut assigned = BTreeMap::new();
     // While scenes are missing, an unknown name need not be wrong.
-    let named = if scenes.is_complete {
-        about_scenes(named, &names, diagnostics)
+    let scene_cells = if scenes.is_complete {
+        about_scenes(scene_cells, &names, diagnostics)
     } else {
-        named
+        scene_cells
     };
 
-    for (state, Cell { text, place }) in named {
+    for (number, Cell { text, place: span }) in scene_cells {
         let name = text.trim();
         if scenes.is_complete && !names.contains(name) {
             let message = format!("no scene is called `{}`", short(name));
             let remedy = suggest::remedy(name, names.iter().copied());
-            diagnostics.push(Diagnostic::mistake(place.clone(), message).help(remedy));
+            diagnostics.push(Diagnostic::mistake(span.clone(), message).help(remedy));
         }
-        shown.insert(state, Placed { value: name, place });
+        assigned.insert(
+            number,
+            Placed {
+                value: name,
+                place: span,
+            },
+        );
     }
 
     for (name, slides) in &scenes.slides {
         for slide in *slides {
-            match shown.entry(slide.value) {
+            match assigned.entry(slide.value) {
                 Entry::Vacant(vacant) => {
                     vacant.insert(Placed {
                         value: name,
@@ -63,16 +69,16 @@ pub fn shown<'a>(
         }
     }
 
-    shown
+    assigned
         .into_iter()
-        .map(|(state, scene)| (state, scene.value))
+        .map(|(number, scene)| (number, scene.value))
         .collect()
 }
 
 /// Returns `scene_cells`, or warns and returns nothing if no cell even resembles a scene name. Such
 /// a column was made for something else, before Synod gave `scene` a meaning.
 fn about_scenes<'a>(
-    named: Vec<(u32, Cell<'a>)>,
+    scene_cells: Vec<(u32, Cell<'a>)>,
     names: &BTreeSet<&str>,
     diagnostics: &mut Diagnostics,
 ) -> Vec<(u32, Cell<'a>)> {
@@ -80,8 +86,11 @@ fn about_scenes<'a>(
         suggest::nearest(cell.text.trim(), names.iter().copied()).is_some()
     };
 
-    let Some((_, first)) = named.first().filter(|_| !named.iter().any(is_similar)) else {
-        return named;
+    let Some((_, first)) = scene_cells
+        .first()
+        .filter(|_| !scene_cells.iter().any(is_similar))
+    else {
+        return scene_cells;
     };
 
     let message = format!("no scene is called `{}`", short(first.text.trim()));
@@ -94,15 +103,15 @@ fn about_scenes<'a>(
 /// Reports each slide that a scene lists although it is not among the `slide_numbers` of `table`.
 pub fn no_such_slides(
     scenes: &SceneNames<'_>,
-    states: &BTreeSet<u32>,
+    slide_numbers: &BTreeSet<u32>,
     table: &Source,
     diagnostics: &mut Diagnostics,
 ) {
     for slide in scenes.slides.iter().flat_map(|(_, slides)| *slides) {
-        let (state, path) = (slide.value, &table.path);
-        if !states.contains(&state) {
-            let message = format!("there is no slide {state}");
-            let help = format!("add a row {state} to {path}, or {}", choice(states));
+        let (number, path) = (slide.value, &table.path);
+        if !slide_numbers.contains(&number) {
+            let message = format!("there is no slide {number}");
+            let help = format!("add a row {number} to {path}, or {}", choice(slide_numbers));
             diagnostics.push(Diagnostic::mistake(slide.place.clone(), message).help(help));
         }
     }
@@ -110,12 +119,12 @@ pub fn no_such_slides(
 
 /// Returns a hint that lists the slides, `choose 1, 2 or 3`, or gives their range if there are
 /// many.
-fn choice(states: &BTreeSet<u32>) -> String {
-    if let (Some(first), Some(last), 7..) = (states.first(), states.last(), states.len()) {
+fn choice(numbers: &BTreeSet<u32>) -> String {
+    if let (Some(first), Some(last), 7..) = (numbers.first(), numbers.last(), numbers.len()) {
         return format!("choose one from {first} to {last}");
     }
-    let states: Vec<String> = states.iter().map(u32::to_string).collect();
-    match &states[..] {
+    let numbers: Vec<String> = numbers.iter().map(u32::to_string).collect();
+    match &numbers[..] {
         [] => "remove this number".to_string(),
         [only] => format!("choose {only}"),
         [others @ .., last] => format!("choose {} or {last}", others.join(", ")),

@@ -21,7 +21,7 @@ impl Quotes {
 
     /// Returns the replacement for an English quotation mark, or `None` to keep it. `next_char` is
     /// the character after it.
-    pub fn mark(&mut self, english: &str, after: Option<char>) -> Option<&'static str> {
+    pub fn mark(&mut self, english: &str, next_char: Option<char>) -> Option<&'static str> {
         let [open, close, open_inner, close_inner] = self.marks?;
         match english {
             "“" => Some(open),
@@ -32,7 +32,7 @@ impl Quotes {
             }
             // The same character is also the apostrophe, so it closes only an open quotation, and
             // not before a letter.
-            "’" if self.is_open && !after.is_some_and(char::is_alphanumeric) => {
+            "’" if self.is_open && !next_char.is_some_and(char::is_alphanumeric) => {
                 self.is_open = false;
                 Some(close_inner)
             }

@@ -69,12 +69,12 @@ impl Sanitizer {
 }
 
 /// Accepts a relative URL only if it names a page in the same folder.
-fn page_of_a_deck(address: &str) -> Option<Cow<'_, str>> {
-    let name = address.split('#').next().unwrap_or_default();
+fn page_of_a_deck(url: &str) -> Option<Cow<'_, str>> {
+    let name = url.split('#').next().unwrap_or_default();
     let plain = name
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || b".-".contains(&byte));
-    (plain && name.ends_with(".html")).then_some(Cow::Borrowed(address))
+    (plain && name.ends_with(".html")).then_some(Cow::Borrowed(url))
 }
 
 /// Returns whether sanitizing would change nothing: `html` has only paragraphs, lists, emphasis and
@@ -91,12 +91,12 @@ fn is_plain(html: &str) -> bool {
         let Some((tag, _)) = part.split_once('>') else {
             return false;
         };
-        let is_right = match tag.strip_prefix('/') {
+        let is_valid = match tag.strip_prefix('/') {
             Some(closed) => open.pop() == Some(closed),
             None => may_contain(open.last().copied(), tag),
         };
 
-        if !is_right {
+        if !is_valid {
             return false;
         }
         if !tag.starts_with('/') {
@@ -108,11 +108,11 @@ fn is_plain(html: &str) -> bool {
 
 /// Returns whether `tag` can be a direct child of `parent`, or at the top level, without a browser
 /// implicitly closing `parent` first.
-fn may_contain(outer: Option<&str>, tag: &str) -> bool {
+fn may_contain(parent: Option<&str>, tag: &str) -> bool {
     match tag {
-        "p" | "ul" => matches!(outer, None | Some("li")),
-        "li" => outer == Some("ul"),
-        "em" | "strong" | "code" => matches!(outer, Some("p" | "li" | "em" | "strong")),
+        "p" | "ul" => matches!(parent, None | Some("li")),
+        "li" => parent == Some("ul"),
+        "em" | "strong" | "code" => matches!(parent, Some("p" | "li" | "em" | "strong")),
         _ => false,
     }
 }
@@ -130,18 +130,18 @@ mod tests {
     #[test]
     fn a_text_counts_as_plain_only_if_nothing_would_change() {
         let sanitizer = Sanitizer::new();
-        let is_kept = |html: &str| sanitizer.0.clean(html).to_string() == html;
+        let is_unchanged = |html: &str| sanitizer.0.clean(html).to_string() == html;
 
         let mut n_plain = 0;
-        for mut nth in 0..PARTS.len().pow(5) {
+        for mut digits in 0..PARTS.len().pow(5) {
             let mut html = String::new();
-            while nth > 0 {
-                html.push_str(PARTS[nth % PARTS.len()]);
-                nth /= PARTS.len();
+            while digits > 0 {
+                html.push_str(PARTS[digits % PARTS.len()]);
+                digits /= PARTS.len();
             }
             if is_plain(&html) {
                 n_plain += 1;
-                assert!(is_kept(&html), "{html}");
+                assert!(is_unchanged(&html), "{html}");
             }
         }
         assert!(n_plain > 100, "{n_plain}");
@@ -151,7 +151,7 @@ mod tests {
             "<ul>\n<li>One\n<ul>\n<li>two</li>\n</ul>\n</li>\n</ul>\n",
             "<ul>\n<li>\n<p>One</p>\n</li>\n</ul>\n",
         ] {
-            assert!(is_plain(html) && is_kept(html), "{html}");
+            assert!(is_plain(html) && is_unchanged(html), "{html}");
         }
         for html in ["<p class=a>a</p>", "<p>a\u{a0}b</p>", "<b>a</b>", "a <"] {
             assert!(!is_plain(html), "{html}");

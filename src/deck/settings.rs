@@ -71,11 +71,11 @@ impl Settings {
             *text = translation.text(text);
         }
 
-        let called = self
+        let display_names = self
             .roles
             .iter_mut()
             .filter_map(|role| role.called.as_mut());
-        for RoleName { one, many, names } in called {
+        for RoleName { one, many, names } in display_names {
             *one = translation.text(one);
             *many = translation.text(many);
             for name in names {
@@ -119,9 +119,9 @@ fn read_keys(mut keys: Keys<'_>, themes: &[&str], languages: &[&str]) -> Option<
     let address = keys.string("address");
     let address = address.map(|address| read_address(reader, &address));
 
-    if let Some(place) = keys.ignore("strict-weight") {
+    if let Some(span) = keys.ignore("strict-weight") {
         reader.warning(
-            &place,
+            &span,
             "`strict-weight` no longer has any effect",
             "remove this line",
         );
@@ -151,7 +151,7 @@ fn read_keys(mut keys: Keys<'_>, themes: &[&str], languages: &[&str]) -> Option<
         return None;
     };
 
-    let value = |placed: Option<Placed<String>>| placed.map(|placed| placed.value);
+    let value = |spanned: Option<Placed<String>>| spanned.map(|spanned| spanned.value);
     Some(Settings {
         title: title.value,
         description: value(description).unwrap_or_default(),
@@ -171,8 +171,8 @@ fn read_keys(mut keys: Keys<'_>, themes: &[&str], languages: &[&str]) -> Option<
 
 /// Normalizes the URL of a deck's folder. If it is invalid, reports an error and returns an empty
 /// string.
-fn read_address(reader: &Reader, written: &Placed<String>) -> String {
-    let address = written
+fn read_address(reader: &Reader, raw: &Placed<String>) -> String {
+    let address = raw
         .value
         .trim()
         .trim_end_matches("index.html")
@@ -184,7 +184,7 @@ fn read_address(reader: &Reader, written: &Placed<String>) -> String {
     if !is_web || address.contains(char::is_whitespace) {
         let help = "write where readers will find it, like `https://example.org/paxos/`";
         reader.mistake(
-            &written.place,
+            &raw.place,
             format!("`{address}` is not the address of a deck"),
             help,
         );

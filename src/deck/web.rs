@@ -24,16 +24,16 @@ pub fn has_foreign_host(target: &str) -> bool {
 }
 
 /// Returns the first URL within `range` of `text` that is not already a link or code.
-pub fn typed(text: &str, part: Range<usize>) -> Option<Range<usize>> {
-    let mut from = part.start;
-    while let Some(found) = text[from..part.end].find("http") {
+pub fn typed(text: &str, range: Range<usize>) -> Option<Range<usize>> {
+    let mut from = range.start;
+    while let Some(found) = text[from..range.end].find("http") {
         let start = from + found;
-        let rest = &text[start..part.end];
+        let rest = &text[start..range.end];
         let ends = |letter: char| letter.is_whitespace() || "<>\"`|“”".contains(letter);
-        let address = trimmed(&rest[..rest.find(ends).unwrap_or(rest.len())]);
+        let url = trimmed(&rest[..rest.find(ends).unwrap_or(rest.len())]);
 
-        if is_address(address) && is_alone(&text[..start]) {
-            return Some(start..start + address.len());
+        if is_address(url) && is_alone(&text[..start]) {
+            return Some(start..start + url.len());
         }
         from = start + "http".len();
     }
@@ -42,8 +42,8 @@ pub fn typed(text: &str, part: Range<usize>) -> Option<Range<usize>> {
 
 /// Removes the punctuation of the surrounding sentence from the end of a URL. A closing parenthesis
 /// stays if the URL also has an opening one.
-fn trimmed(address: &str) -> &str {
-    let plain = address.trim_end_matches(|letter: char| ".,;:!?'’*_~。，、）".contains(letter));
+fn trimmed(url: &str) -> &str {
+    let plain = url.trim_end_matches(|letter: char| ".,;:!?'’*_~。，、）".contains(letter));
     match plain.strip_suffix(')') {
         Some(inner) if !inner.contains('(') => trimmed(inner),
         _ => plain,

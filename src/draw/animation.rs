@@ -58,64 +58,64 @@ pub fn length_ms(play: &Play) -> u32 {
 }
 
 /// Draws a scene's story as a standalone animated SVG.
-pub fn draw(scene: &Scene, play: &Play, looks: &Looks, about: About<'_>) -> String {
+pub fn draw(scene: &Scene, play: &Play, looks: &Looks, metadata: About<'_>) -> String {
     let end = length_ms(play);
-    let mut clock = Clock::new("", end, end - 1);
+    let mut keyframes = Clock::new("", end, end - 1);
     let run = Run::of(scene, play, looks);
-    let world = run.draw(&mut clock);
-    let used = stage::used(&run.arrangement);
+    let world = run.draw(&mut keyframes);
+    let bounds = stage::used(&run.arrangement);
 
     // A cast that is too wide is scaled down.
-    let scale = f64::from(WIDTH) / f64::from(used.width.max(WIDTH));
-    let top = RIM + (f64::from(used.height) * scale).ceil() as i32;
-    let x = number(f64::from(WIDTH / 2) - f64::from(used.x) * scale);
-    let y = number(f64::from(RIM) - f64::from(used.top()) * scale);
-    let place = format!("translate({x} {y}) scale({})", number(scale));
+    let scale = f64::from(WIDTH) / f64::from(bounds.width.max(WIDTH));
+    let top = RIM + (f64::from(bounds.height) * scale).ceil() as i32;
+    let x = number(f64::from(WIDTH / 2) - f64::from(bounds.x) * scale);
+    let y = number(f64::from(RIM) - f64::from(bounds.top()) * scale);
+    let transform = format!("translate({x} {y}) scale({})", number(scale));
 
     let stage = Group::new()
         .set("class", "stage")
-        .set("transform", place)
+        .set("transform", transform)
         .add(world)
         // Only the sentences, and the marks below them, have the direction of the language.
         .set("direction", "ltr");
 
-    let is_right_to_left = words::is_right_to_left(about.language);
+    let is_right_to_left = words::is_right_to_left(metadata.language);
     let sentences = sentences(play);
-    let (said, height) = said(play, &sentences, top, is_right_to_left, &mut clock);
+    let (said, height) = said(play, &sentences, top, is_right_to_left, &mut keyframes);
 
-    let seconds = number(f64::from(clock.end) / 1000.0);
+    let seconds = number(f64::from(keyframes.end) / 1000.0);
     // Programs that do not support `var()` would paint everything black. They support neither
     // `@supports` nor the `media` attribute below, so they ignore the CSS and use the attributes.
     let style = format!(
         "@supports (color: var(--ink)) {{{}\n.timed{{animation-duration:{seconds}s}}{}}}",
-        about.style, clock.frames
+        metadata.style, keyframes.frames
     );
-    let back = Rectangle::new()
+    let backdrop = Rectangle::new()
         .set("class", "back")
         .set("width", WIDTH)
         .set("height", height);
 
-    let described = format!("{} {}", describe::describe(scene), sentences.join(" "));
+    let description = format!("{} {}", describe::describe(scene), sentences.join(" "));
     let svg = SVG::new()
         .set("class", "animated")
         .set("viewBox", format!("0 0 {WIDTH} {height}"))
         .set("width", WIDTH * 3 / 2)
         .set("height", height * 3 / 2)
         .set("role", "img")
-        .set("lang", about.language)
+        .set("lang", metadata.language)
         .set("direction", if is_right_to_left { "rtl" } else { "ltr" })
-        .add(Title::new(about.title))
-        .add(Description::new().add(svg::node::Text::new(described)))
+        .add(Title::new(metadata.title))
+        .add(Description::new().add(svg::node::Text::new(description)))
         .add(Style::new(style).set("media", "(min-width: 0)"))
-        .add(back.set("rx", 10))
+        .add(backdrop.set("rx", 10))
         .add(Group::new().set("class", "picture").add(stage))
         .add(said)
         .add(all_said(&sentences, is_right_to_left, top / 2..height));
 
     // XML does not allow control characters, not even escaped.
-    let mut written = unstyled::markup(&svg, looks);
-    written.retain(|letter| letter == '\n' || !letter.is_control());
-    written
+    let mut output = unstyled::markup(&svg, looks);
+    output.retain(|character| character == '\n' || !character.is_control());
+    output
 }
 
 /// An animation that is part of a page, which controls when it plays.
@@ -139,20 +139,20 @@ pub struct Said {
 }
 
 /// Draws a scene's story for embedding in a page. All names in its CSS begin with `prefix`.
-pub fn preview(scene: &Scene, play: &Play, looks: &Looks, name: &str) -> Preview {
+pub fn preview(scene: &Scene, play: &Play, looks: &Looks, prefix: &str) -> Preview {
     let end = length_ms(play);
     let run = Run::of(scene, play, looks);
 
     // Candidates for the poster frame: the last millisecond of each beat.
     let ends = play.story.times.ends.iter().map(|end| end - 1);
-    let rest = courses::busiest(&run.flights.courses, &run.arrangement, ends);
-    let mut clock = Clock::new(name, end, rest);
+    let poster_ms = courses::busiest(&run.flights.courses, &run.arrangement, ends);
+    let mut keyframes = Clock::new(prefix, end, poster_ms);
 
-    let world = run.draw(&mut clock);
-    let used = stage::used(&run.arrangement);
+    let world = run.draw(&mut keyframes);
+    let bounds = stage::used(&run.arrangement);
     let view = Area {
-        width: used.width.max(WIDTH),
-        ..used
+        width: bounds.width.max(WIDTH),
+        ..bounds
     };
 
     let svg = SVG::new()
@@ -162,29 +162,29 @@ pub fn preview(scene: &Scene, play: &Play, looks: &Looks, name: &str) -> Preview
         .set("width", stage::UNSTYLED_WIDTH)
         .add(Group::new().set("class", "stage").add(world));
 
-    let said = sentences(play)
+    let subtitles = sentences(play)
         .into_iter()
         .enumerate()
-        .map(|(nth, text)| {
-            let span = beat_span(play, nth, end);
-            let is_now = span.contains(&clock.rest);
+        .map(|(index, text)| {
+            let span = beat_span(play, index, end);
+            let is_now = span.contains(&keyframes.rest);
             let now = if is_now { " now" } else { "" };
             Said {
                 text,
-                class: format!("timed {}{now}", clock.named(&span, false)),
+                class: format!("timed {}{now}", keyframes.named(&span, false)),
             }
         })
         .collect();
 
     let seconds = number(f64::from(end) / 1000.0);
     let style = format!(
-        "\n.{name}{{--lasts:{seconds}s}}.{name} .timed{{animation-duration:var(--lasts)}}{}",
-        clock.frames
+        "\n.{prefix}{{--lasts:{seconds}s}}.{prefix} .timed{{animation-duration:var(--lasts)}}{}",
+        keyframes.frames
     );
     Preview {
         svg: in_html(svg.into(), looks),
         style,
-        said,
+        said: subtitles,
     }
 }
 
@@ -202,12 +202,12 @@ struct Run<'a> {
 impl<'a> Run<'a> {
     fn of(scene: &'a Scene, play: &'a Play, looks: &'a Looks) -> Run<'a> {
         let states = states(scene, play);
-        let is_drawn = scene.history.is_some();
-        let first = if is_drawn { scene } else { &states[0].1 };
+        let is_diagram = scene.history.is_some();
+        let first = if is_diagram { scene } else { &states[0].1 };
         let arrangement = layout::arrange(first, FRAME);
 
         // A sequence diagram has arrows instead of moving messages.
-        let flights = if is_drawn {
+        let flights = if is_diagram {
             Flights {
                 courses: Vec::new(),
                 scale: 100,
@@ -227,7 +227,7 @@ impl<'a> Run<'a> {
     }
 
     /// Draws all actors and the messages between them.
-    fn draw(&self, clock: &mut Clock) -> Group {
+    fn draw(&self, keyframes: &mut Clock) -> Group {
         let Run {
             scene,
             play,
@@ -239,52 +239,52 @@ impl<'a> Run<'a> {
 
         let mut world = stage::world(arrangement, arrangement.size.width)
             .add(stage::background(&states[0].1, arrangement))
-            .add(self.messages(clock));
+            .add(self.messages(keyframes));
 
         if let Some(history) = &scene.history {
             let mut group = Group::new().set("class", "history");
             for part in history::parts(scene, history, looks, arrangement) {
-                let time = part.time.start..part.time.end.min(clock.end);
-                group = group.add(clock.seen(part.shape, &time, false));
+                let time = part.time.start..part.time.end.min(keyframes.end);
+                group = group.add(keyframes.seen(part.shape, &time, false));
             }
             world = world.add(group);
         }
 
         for actor in scene.cast.actors() {
-            world = world.add(changing(states, looks, arrangement, actor, clock));
+            world = world.add(changing(states, looks, arrangement, actor, keyframes));
         }
-        world = world.add(highlights(scene, play, looks, arrangement, clock));
+        world = world.add(highlights(scene, play, looks, arrangement, keyframes));
         world.add(stage::names(scene, looks, arrangement))
     }
 
     /// Draws every message while it is in flight, and for a while after it was lost. If the picture
     /// has no connection for it, one is shown for that time.
-    fn messages(&self, clock: &mut Clock) -> Group {
+    fn messages(&self, keyframes: &mut Clock) -> Group {
         let mut lines = Group::new();
         let mut pills = Group::new();
 
-        for course in &self.flights.courses {
-            if let Some(line) = &course.line {
+        for trajectory in &self.flights.courses {
+            if let Some(line) = &trajectory.line {
                 let line = Path::new()
                     .set("class", "connection")
                     .set("d", connection::path(line));
-                lines = lines.add(clock.seen(Group::new().add(line), &course.time, false));
+                lines = lines.add(keyframes.seen(Group::new().add(line), &trajectory.time, false));
             }
 
             // A moving message is drawn at the origin, and its keyframes translate it.
-            let mut place = course.at(course.time.start);
-            if !course.is_lost {
-                (place.x, place.y) = (0, 0);
+            let mut rect = trajectory.at(trajectory.time.start);
+            if !trajectory.is_lost {
+                (rect.x, rect.y) = (0, 0);
             }
 
-            let class = self.looks.of_actor(&self.scene.cast, course.from).class;
+            let class = self.looks.of_actor(&self.scene.cast, trajectory.from).class;
             let scale = self.flights.scale;
-            let pill = stage::pill(&course.label, class, place, scale, &self.arrangement);
+            let pill = stage::pill(&trajectory.label, class, rect, scale, &self.arrangement);
 
-            pills = pills.add(if course.is_lost {
-                clock.seen(pill.set("data-state", "lost"), &course.time, false)
+            pills = pills.add(if trajectory.is_lost {
+                keyframes.seen(pill.set("data-state", "lost"), &trajectory.time, false)
             } else {
-                clock.moves(pill, course)
+                keyframes.moves(pill, trajectory)
             });
         }
 
@@ -298,7 +298,7 @@ fn sentences(play: &Play) -> Vec<String> {
         .beats
         .iter()
         .enumerate()
-        .map(|(nth, beat)| match play.story.comes_to(nth) {
+        .map(|(index, beat)| match play.story.comes_to(index) {
             Some(verdict) => format!("{} {}", beat.text, verdict.words),
             None => beat.text.clone(),
         })
@@ -338,35 +338,35 @@ struct Clock {
 }
 
 impl Clock {
-    fn new(name: &str, end: u32, rest: u32) -> Clock {
+    fn new(prefix: &str, duration_ms: u32, poster_ms: u32) -> Clock {
         Clock {
-            name: name.to_string(),
-            end,
-            rest,
+            name: prefix.to_string(),
+            end: duration_ms,
+            rest: poster_ms,
             frames: String::new(),
             n_moves: 0,
             spans: BTreeMap::new(),
         }
     }
 
-    fn percent(&self, at: u32) -> String {
-        number(f64::from(at.min(self.end)) * 100.0 / f64::from(self.end)) + "%"
+    fn percent(&self, time_ms: u32) -> String {
+        number(f64::from(time_ms.min(self.end)) * 100.0 / f64::from(self.end)) + "%"
     }
 
     /// Wraps `part` so that it is visible only during `interval`, at first highlighted if
     /// `highlight`.
-    fn seen(&mut self, part: Group, span: &Range<u32>, is_fresh: bool) -> Group {
-        if *span == (0..self.end) {
+    fn seen(&mut self, part: Group, interval: &Range<u32>, highlight: bool) -> Group {
+        if *interval == (0..self.end) {
             return part;
         }
-        let name = self.named(span, is_fresh);
-        self.timed("timed", &name, span).add(part)
+        let name = self.named(interval, highlight);
+        self.timed("timed", &name, interval).add(part)
     }
 
     /// Returns the class that makes a part visible during `interval`, at first highlighted if
     /// `highlight`. Adds its keyframes if they are new.
-    fn named(&mut self, span: &Range<u32>, is_fresh: bool) -> String {
-        let key = (span.start, span.end, is_fresh);
+    fn named(&mut self, interval: &Range<u32>, highlight: bool) -> String {
+        let key = (interval.start, interval.end, highlight);
         if let Some(name) = self.spans.get(&key) {
             return name.clone();
         }
@@ -376,23 +376,27 @@ impl Clock {
             self.frames,
             ".{name}{{animation-name:{name}}}@keyframes {name}{{"
         );
-        if span.start > 0 {
+        if interval.start > 0 {
             self.frames.push_str("0%{opacity:0}");
         }
 
-        let start = self.percent(span.start);
-        let _ = if is_fresh && span.start + FRESH_MS < span.end {
-            let calm = self.percent(span.start + FRESH_MS);
+        let start = self.percent(interval.start);
+        let _ = if highlight && interval.start + FRESH_MS < interval.end {
+            let highlight_end = self.percent(interval.start + FRESH_MS);
             write!(
                 self.frames,
-                "{start}{{opacity:1;--ink:var(--accent)}}{calm}{{--ink:var(--calm)}}"
+                "{start}{{opacity:1;--ink:var(--accent)}}{highlight_end}{{--ink:var(--calm)}}"
             )
         } else {
             write!(self.frames, "{start}{{opacity:1}}")
         };
 
-        let _ = if span.end < self.end {
-            write!(self.frames, "{},to{{opacity:0}}}}", self.percent(span.end))
+        let _ = if interval.end < self.end {
+            write!(
+                self.frames,
+                "{},to{{opacity:0}}}}",
+                self.percent(interval.end)
+            )
         } else {
             write!(self.frames, "to{{opacity:1}}}}")
         };
@@ -403,9 +407,9 @@ impl Clock {
 
     /// Creates a group with the animation `name`. Where animation is off, the group is visible if
     /// `interval` contains the poster frame.
-    fn timed(&self, class: &str, name: &str, span: &Range<u32>) -> Group {
+    fn timed(&self, class: &str, name: &str, interval: &Range<u32>) -> Group {
         let group = Group::new().set("class", format!("{class} {name}"));
-        if span.contains(&self.rest) {
+        if interval.contains(&self.rest) {
             group
         } else {
             group.set("opacity", 0)
@@ -413,13 +417,13 @@ impl Clock {
     }
 
     /// Wraps the pill of a message so that it fades in, follows its trajectory, and fades out.
-    fn moves(&mut self, pill: Group, course: &Course) -> Group {
-        let Course { stops, time, .. } = course;
+    fn moves(&mut self, pill: Group, trajectory: &Course) -> Group {
+        let Course { stops, time, .. } = trajectory;
         let name = format!("{}m{}", self.name, self.n_moves);
         self.n_moves += 1;
 
         let start = self.percent(time.start);
-        let seen = self.percent(time.start + FADE_MS);
+        let faded_in = self.percent(time.start + FADE_MS);
         let _ = write!(
             self.frames,
             ".{name}{{animation-name:{name}}}@keyframes {name}{{"
@@ -427,70 +431,71 @@ impl Clock {
 
         let _ = write!(self.frames, "0%,{start}{{opacity:0}}");
         let _ = if time.end < self.end {
-            let fades = self.percent(time.end.saturating_sub(FADE_MS));
+            let fades_out = self.percent(time.end.saturating_sub(FADE_MS));
             let end = self.percent(time.end);
             write!(
                 self.frames,
-                "{seen},{fades}{{opacity:1}}{end},to{{opacity:0}}"
+                "{faded_in},{fades_out}{{opacity:1}}{end},to{{opacity:0}}"
             )
         } else {
-            write!(self.frames, "{seen},to{{opacity:1}}")
+            write!(self.frames, "{faded_in},to{{opacity:1}}")
         };
 
         // The first waypoint also applies from 0%, and the last one until the end of the loop.
-        let mut before = "0%,";
-        let mut place = point(0, 0);
+        let mut selector_prefix = "0%,";
+        let mut position = point(0, 0);
 
-        for (at, next) in stops.iter().filter(|(at, _)| *at < self.end) {
-            place = *next;
-            let at = self.percent(*at);
-            let Point { x, y } = place;
+        for (when, next) in stops.iter().filter(|(when, _)| *when < self.end) {
+            position = *next;
+            let when = self.percent(*when);
+            let Point { x, y } = position;
             let _ = write!(
                 self.frames,
-                "{before}{at}{{transform:translate({x}px,{y}px)}}"
+                "{selector_prefix}{when}{{transform:translate({x}px,{y}px)}}"
             );
-            before = "";
+            selector_prefix = "";
         }
 
-        let Point { x, y } = place;
+        let Point { x, y } = position;
         let _ = write!(self.frames, "to{{transform:translate({x}px,{y}px)}}}}");
 
         self.timed("timed moves", &name, time)
-            .set("transform", course.at(self.rest).centre().translate())
+            .set("transform", trajectory.at(self.rest).centre().translate())
             .add(pill)
     }
 }
 
 /// Draws an actor and each value that it holds over time.
 fn changing(
-    states: &[(u32, Scene)],
+    snapshots: &[(u32, Scene)],
     looks: &Looks,
     arrangement: &Arrangement,
     actor: Actor,
-    clock: &mut Clock,
+    keyframes: &mut Clock,
 ) -> Group {
     let card = &arrangement.cards[actor.role];
-    let place = arrangement.at[&actor].centre();
-    let mut group = Group::new().set("transform", place.translate());
-    let look = looks.of_actor(&states[0].1.cast, actor);
+    let centre = arrangement.at[&actor].centre();
+    let mut group = Group::new().set("transform", centre.translate());
+    let look = looks.of_actor(&snapshots[0].1.cast, actor);
 
     // The figure is drawn again when its actor crashes or is isolated, and each value when it
     // changes.
-    let stands = |scene: &Scene| (scene.dead.contains(&actor), scene.isolated.contains(&actor));
+    let fault_state =
+        |scene: &Scene| (scene.dead.contains(&actor), scene.isolated.contains(&actor));
 
-    for (span, scene) in spans(states, 0..clock.end, stands) {
+    for (span, scene) in spans(snapshots, 0..keyframes.end, fault_state) {
         let mut figure = figure::body(scene, actor, look, card, arrangement.letters);
         let registers = scene.registers.get(&actor).map_or(&[][..], Vec::as_slice);
 
-        for (nth, register) in registers.iter().enumerate() {
-            figure = figure.add(figure::label(register, nth, card));
-            let holds = |scene: &Scene| scene.registers[&actor][nth].clone();
-            for (held, scene) in spans(states, span.clone(), holds) {
-                let value = figure::value(&holds(scene), nth, card);
-                figure = figure.add(clock.seen(value, &held, held.start > span.start));
+        for (index, register) in registers.iter().enumerate() {
+            figure = figure.add(figure::label(register, index, card));
+            let register_value = |scene: &Scene| scene.registers[&actor][index].clone();
+            for (held, scene) in spans(snapshots, span.clone(), register_value) {
+                let value = figure::value(&register_value(scene), index, card);
+                figure = figure.add(keyframes.seen(value, &held, held.start > span.start));
             }
         }
-        group = group.add(clock.seen(figure, &span, false));
+        group = group.add(keyframes.seen(figure, &span, false));
     }
 
     group
@@ -498,22 +503,25 @@ fn changing(
 
 /// Splits `within` into intervals in which `key` is constant, each with its first scene.
 fn spans<T: PartialEq>(
-    states: &[(u32, Scene)],
+    snapshots: &[(u32, Scene)],
     within: Range<u32>,
-    of: impl Fn(&Scene) -> T,
+    key: impl Fn(&Scene) -> T,
 ) -> Vec<(Range<u32>, &Scene)> {
-    let mut spans: Vec<(Range<u32>, &Scene)> = Vec::new();
-    for (at, scene) in states.iter().filter(|(at, _)| within.contains(at)) {
-        match spans.last_mut() {
-            Some((_, last)) if of(last) == of(scene) => continue,
-            Some((span, _)) => span.end = *at,
+    let mut intervals: Vec<(Range<u32>, &Scene)> = Vec::new();
+    for (time_ms, scene) in snapshots
+        .iter()
+        .filter(|(time_ms, _)| within.contains(time_ms))
+    {
+        match intervals.last_mut() {
+            Some((_, last)) if key(last) == key(scene) => continue,
+            Some((interval, _)) => interval.end = *time_ms,
             None => {}
         }
 
-        spans.push((*at..within.end, scene));
+        intervals.push((*time_ms..within.end, scene));
     }
 
-    spans
+    intervals
 }
 
 /// Draws a thick border around the actors that a sentence is about, while that sentence is shown.
@@ -522,11 +530,11 @@ fn highlights(
     play: &Play,
     looks: &Looks,
     arrangement: &Arrangement,
-    clock: &mut Clock,
+    keyframes: &mut Clock,
 ) -> Group {
     let mut group = Group::new();
 
-    for (nth, beat) in play.story.beats.iter().enumerate() {
+    for (index, beat) in play.story.beats.iter().enumerate() {
         let actors = beat.look.iter();
         for actor in actors.filter_map(|id| play.actor(&scene.cast, *id)) {
             let card = &arrangement.cards[actor.role];
@@ -534,7 +542,8 @@ fn highlights(
                 .set("class", looks.of_actor(&scene.cast, actor).class)
                 .set("transform", arrangement.at[&actor].centre().translate())
                 .add(figure::rectangle("look", card, 0, arrangement.letters));
-            group = group.add(clock.seen(border, &beat_span(play, nth, clock.end), false));
+            group =
+                group.add(keyframes.seen(border, &beat_span(play, index, keyframes.end), false));
         }
     }
 
@@ -542,11 +551,11 @@ fn highlights(
 }
 
 /// Returns when a beat is shown, in milliseconds. The last one stays until `end_ms`.
-fn beat_span(play: &Play, nth: usize, end: u32) -> Range<u32> {
+fn beat_span(play: &Play, beat_index: usize, end_ms: u32) -> Range<u32> {
     let ends = &play.story.times.ends;
-    let start = nth.checked_sub(1).map_or(0, |before| ends[before]);
-    let is_last = nth + 1 == ends.len();
-    start..if is_last { end } else { ends[nth] }
+    let start = beat_index.checked_sub(1).map_or(0, |before| ends[before]);
+    let is_last = beat_index + 1 == ends.len();
+    start..if is_last { end_ms } else { ends[beat_index] }
 }
 
 /// Draws each sentence below the picture while it is current, above a progress bar with one segment
@@ -556,44 +565,45 @@ fn said(
     sentences: &[String],
     top: i32,
     is_right_to_left: bool,
-    clock: &mut Clock,
+    keyframes: &mut Clock,
 ) -> (Group, i32) {
-    let (size, step) = LETTERS;
+    let (size, line_height) = LETTERS;
     let lines: Vec<Vec<String>> = sentences.iter().map(|text| balanced(text, size)).collect();
-    let most = lines.iter().map(Vec::len).max().unwrap_or(1);
-    let bottom = top + step * i32::try_from(most).expect("a sentence has few lines") + RIM;
+    let n_lines = lines.iter().map(Vec::len).max().unwrap_or(1);
+    let bottom =
+        top + line_height * i32::try_from(n_lines).expect("a sentence has few lines") + RIM;
     let count = i32::try_from(lines.len()).expect("a story has few sentences");
     let width = (WIDTH - 2 * RIM) / count.max(1);
 
     let mut group = Group::new().set("class", "said");
-    for (nth, lines) in (0..).zip(lines) {
-        let span = beat_span(play, usize::try_from(nth).unwrap_or(0), clock.end);
+    for (index, lines) in (0..).zip(lines) {
+        let span = beat_span(play, usize::try_from(index).unwrap_or(0), keyframes.end);
 
         let mut text = Group::new();
         for (line, words) in (1..).zip(lines) {
             let line = Text::new(words)
                 .set("x", WIDTH / 2)
-                .set("y", top + line * step);
+                .set("y", top + line * line_height);
             text = text.add(line);
         }
-        group = group.add(clock.seen(text, &span, false));
+        group = group.add(keyframes.seen(text, &span, false));
 
         // The segment of a sentence is filled once it has begun.
-        let place = if is_right_to_left {
-            count - 1 - nth
+        let slot = if is_right_to_left {
+            count - 1 - index
         } else {
-            nth
+            index
         };
         let mark = Rectangle::new()
-            .set("x", RIM + place * width + 2)
+            .set("x", RIM + slot * width + 2)
             .set("y", bottom)
             .set("width", width - 4)
             .set("height", 4)
             .set("rx", 2);
         let done = Group::new().add(mark.clone().set("class", "done"));
-        group = group.add(mark.set("class", "mark")).add(clock.seen(
+        group = group.add(mark.set("class", "mark")).add(keyframes.seen(
             done,
-            &(span.start..clock.end),
+            &(span.start..keyframes.end),
             false,
         ));
     }
@@ -601,33 +611,38 @@ fn said(
 }
 
 /// Wraps a text into as few lines as possible, all of about the same length.
-fn balanced(text: &str, size: i32) -> Vec<String> {
+fn balanced(text: &str, font_size: i32) -> Vec<String> {
     // `measure` assumes bold text, and regular text is about a tenth narrower.
-    let size = size * 9 / 10;
+    let font_size = font_size * 9 / 10;
     let words = WordWidths::of(text);
     let widest = WIDTH - 4 * RIM;
-    let fewest = words.n_lines(size, widest);
+    let fewest = words.n_lines(font_size, widest);
 
     let mut narrower = (widest / 2..widest).step_by(10);
-    let width = narrower.find(|width| words.n_lines(size, *width) == fewest);
-    measure::wrap(text, size, width.unwrap_or(widest))
+    let width = narrower.find(|width| words.n_lines(font_size, *width) == fewest);
+    measure::wrap(text, font_size, width.unwrap_or(widest))
 }
 
 /// Draws all sentences as a numbered list for readers who prefer reduced motion, in the largest
 /// font that fits into `y_range`.
-fn all_said(sentences: &[String], is_right_to_left: bool, height: Range<i32>) -> Group {
-    let room = height.end - height.start - RIM;
+fn all_said(sentences: &[String], is_right_to_left: bool, y_range: Range<i32>) -> Group {
+    let available = y_range.end - y_range.start - RIM;
     let width = WIDTH - 4 * RIM;
     let numbered: Vec<String> = (1..)
         .zip(sentences)
-        .map(|(nth, text)| format!("{nth}. {text}"))
+        .map(|(index, text)| format!("{index}. {text}"))
         .collect();
 
-    let words: Vec<_> = numbered.iter().map(|it| WordWidths::of(it)).collect();
+    let words: Vec<_> = numbered
+        .iter()
+        .map(|sentence| WordWidths::of(sentence))
+        .collect();
     // The line height is 5/4, and 9/10 converts from bold to regular widths.
     let fits = |size: &i32| {
-        let lines = words.iter().map(|it| it.n_lines(size * 9 / 10, width));
-        i32::try_from(lines.sum::<usize>()).unwrap_or(i32::MAX / 100) * size * 5 / 4 < room
+        let lines = words
+            .iter()
+            .map(|sentence| sentence.n_lines(size * 9 / 10, width));
+        i32::try_from(lines.sum::<usize>()).unwrap_or(i32::MAX / 100) * size * 5 / 4 < available
     };
     let size = (6..=LETTERS.0).rev().find(fits).unwrap_or(6);
     let lines = numbered
@@ -641,10 +656,10 @@ fn all_said(sentences: &[String], is_right_to_left: bool, height: Range<i32>) ->
     };
 
     let mut group = Group::new().set("class", "all").set("font-size", size);
-    for (nth, line) in (1..).zip(lines) {
+    for (index, line) in (1..).zip(lines) {
         let line = Text::new(line)
             .set("x", edge)
-            .set("y", height.start + nth * size * 5 / 4);
+            .set("y", y_range.start + index * size * 5 / 4);
         group = group.add(line);
     }
 

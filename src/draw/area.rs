@@ -57,12 +57,12 @@ impl Area {
     }
 
     /// Creates a rectangle from two corners.
-    pub fn between(one: Point, other: Point) -> Area {
+    pub fn between(top_left: Point, bottom_right: Point) -> Area {
         Area {
-            x: (one.x + other.x) / 2,
-            y: (one.y + other.y) / 2,
-            width: other.x - one.x,
-            height: other.y - one.y,
+            x: (top_left.x + bottom_right.x) / 2,
+            y: (top_left.y + bottom_right.y) / 2,
+            width: bottom_right.x - top_left.x,
+            height: bottom_right.y - top_left.y,
         }
     }
 
@@ -112,10 +112,10 @@ impl Area {
 
     /// Whether the rectangles overlap or are less than `margin` apart.
     #[inline]
-    pub fn meets(self, other: Area, air: i32) -> bool {
+    pub fn meets(self, other: Area, margin: i32) -> bool {
         // Both sides are doubled, so that halving the sizes does not round.
-        2 * (self.x - other.x).abs() < self.width + other.width + 2 * air
-            && 2 * (self.y - other.y).abs() < self.height + other.height + 2 * air
+        2 * (self.x - other.x).abs() < self.width + other.width + 2 * margin
+            && 2 * (self.y - other.y).abs() < self.height + other.height + 2 * margin
     }
 
     /// Whether `other` lies completely inside.

@@ -32,11 +32,11 @@ pub struct Arrangement {
 impl Arrangement {
     /// Returns the bounding box of an actor without its speech bubble.
     pub fn body(&self, actor: Actor) -> Area {
-        let at = self.at[&actor];
+        let rect = self.at[&actor];
         let body = figure::outline(&self.cards[actor.role], 0);
         Area {
-            x: at.x + body.x,
-            y: at.y + body.y,
+            x: rect.x + body.x,
+            y: rect.y + body.y,
             ..body
         }
     }

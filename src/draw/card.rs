@@ -63,14 +63,14 @@ impl Letters {
     }
 
     /// Converts a length in percent of the label font size to units.
-    fn wide(self, hundredths: i32) -> i32 {
-        self.name() * hundredths / 100
+    fn wide(self, percent: i32) -> i32 {
+        self.name() * percent / 100
     }
 
     /// Converts a length in percent of the value font size to units.
     #[inline]
-    pub fn part(self, hundredths: i32) -> i32 {
-        self.value * hundredths / 100
+    pub fn part(self, percent: i32) -> i32 {
+        self.value * percent / 100
     }
 }
 
@@ -139,22 +139,22 @@ impl Contents {
     /// `is_tall`, otherwise in columns.
     pub fn of(scene: &Scene, role: usize, is_tall: bool) -> Contents {
         let mut registers: Vec<Widths> = Vec::new();
-        let mut says = 0;
+        let mut widest_bubble = 0;
         let mut has_cells = false;
 
         for actor in scene.cast.actors_of(role) {
-            let shown = scene.registers.get(&actor).map_or(&[][..], Vec::as_slice);
-            registers.resize(registers.len().max(shown.len()), Widths::default());
+            let displayed = scene.registers.get(&actor).map_or(&[][..], Vec::as_slice);
+            registers.resize(registers.len().max(displayed.len()), Widths::default());
 
-            for (known, register) in registers.iter_mut().zip(shown) {
+            for (widths, register) in registers.iter_mut().zip(displayed) {
                 // The width at font size 100 is the width in percent.
-                known.name = known.name.max(measure::regular(&register.name, 100));
-                known.value = known.value.max(width(register));
+                widths.name = widths.name.max(measure::regular(&register.name, 100));
+                widths.value = widths.value.max(width(register));
                 has_cells |= matches!(register.form, ValueForm::Cells { .. });
             }
 
             let sentence = scene.says.get(&actor);
-            says = says.max(sentence.map_or(0, |text| bubble(text)));
+            widest_bubble = widest_bubble.max(sentence.map_or(0, |text| bubble(text)));
         }
 
         let last = scene.cast.roles.len() - 1;
@@ -163,7 +163,7 @@ impl Contents {
         let free_side = if is_tall { 0 } else { outer_side };
         Contents {
             registers,
-            says,
+            says: widest_bubble,
             has_cells,
             free_side,
         }
@@ -195,8 +195,8 @@ fn width(register: &ShownRegister) -> i32 {
 }
 
 /// Returns the width of a list cell with this text, padding included, in percent of the font size.
-pub fn cell(widest: &str) -> i32 {
-    (measure::bold(widest, 100) + 50).max(140)
+pub fn cell(widest_text: &str) -> i32 {
+    (measure::bold(widest_text, 100) + 50).max(140)
 }
 
 /// Returns how many cells of a list a card shows; 0 for other values.
@@ -213,49 +213,49 @@ pub fn cells(form: &ValueForm) -> usize {
     (*most).min(CELLS_MAX).min(fit).max(1)
 }
 
-fn count(of: usize) -> i32 {
-    i32::try_from(of).expect("a scene limits what it shows")
+fn count(n: usize) -> i32 {
+    i32::try_from(n).expect("a scene limits what it shows")
 }
 
 /// Returns the width of a speech bubble, in percent of the value font size.
-pub fn bubble(says: &str) -> i32 {
+pub fn bubble(text: &str) -> i32 {
     // Its text is set at 0.8em, with a padding of 0.5em at each side.
-    measure::regular(says, 80) + 100
+    measure::regular(text, 80) + 100
 }
 
 /// Lays out the card of a role in this form.
-pub fn card(contents: &Contents, form: Form, letters: Letters) -> Card {
+pub fn card(contents: &Contents, form: Form, font: Letters) -> Card {
     let card = match form {
-        _ if contents.is_bare() => badge(letters.part(160)),
-        Form::Rows | Form::Aside => beside(contents, 1, letters),
-        Form::Grid => beside(contents, 2, letters),
-        Form::Stack => below(contents, false, letters),
-        Form::Tower => below(contents, true, letters),
+        _ if contents.is_bare() => badge(font.part(160)),
+        Form::Rows | Form::Aside => beside(contents, 1, font),
+        Form::Grid => beside(contents, 2, font),
+        Form::Stack => below(contents, false, font),
+        Form::Tower => below(contents, true, font),
     };
     if contents.says == 0 {
         return card;
     }
 
     if form == Form::Aside && contents.is_bare() && contents.free_side != 0 {
-        let more = letters.part(contents.says + TO_BUBBLE);
-        let aside = -contents.free_side * more / 2;
+        let bubble_space = font.part(contents.says + TO_BUBBLE);
+        let offset_x = -contents.free_side * bubble_space / 2;
         return Card {
-            width: card.width + more,
-            aside,
-            badge: point(aside, 0),
+            width: card.width + bubble_space,
+            aside: offset_x,
+            badge: point(offset_x, 0),
             ..card
         };
     }
 
     // The speech bubble is at the top, so everything else moves down by half its height.
-    let above = letters.part(190);
-    let lower = |place: Point| point(place.x, place.y + above / 2);
+    let above = font.part(190);
+    let lower = |position: Point| point(position.x, position.y + above / 2);
     let slots = card.slots.iter().map(|slot| Slot {
         name: lower(slot.name),
         value: lower(slot.value),
     });
     Card {
-        width: card.width.max(letters.part(contents.says)),
+        width: card.width.max(font.part(contents.says)),
         height: card.height + above,
         above,
         badge: lower(card.badge),
@@ -280,11 +280,11 @@ pub fn badge(radius: i32) -> Card {
 }
 
 /// Lays out names and values beside the badge, in `n_columns` columns.
-fn beside(contents: &Contents, columns: usize, letters: Letters) -> Card {
-    let pad = letters.row * 44 / 100;
-    let radius = letters.part(125);
-    let rows = contents.registers.len().div_ceil(columns);
-    let height = (2 * radius + pad).max(count(rows) * letters.row + pad);
+fn beside(contents: &Contents, n_columns: usize, font: Letters) -> Card {
+    let pad = font.row * 44 / 100;
+    let radius = font.part(125);
+    let rows = contents.registers.len().div_ceil(n_columns);
+    let height = (2 * radius + pad).max(count(rows) * font.row + pad);
 
     // Positions are relative to the left edge until the width is known.
     let mut left = pad + 2 * radius + pad;
@@ -293,21 +293,21 @@ fn beside(contents: &Contents, columns: usize, letters: Letters) -> Card {
     for column in contents.registers.chunks(rows) {
         let width = column
             .iter()
-            .map(|of| letters.wide(of.name) + letters.part(60 + of.value))
+            .map(|widths| font.wide(widths.name) + font.part(60 + widths.value))
             .max()
             .unwrap_or(0);
 
-        for nth in 0..count(column.len()) {
-            let y = (2 * nth + 1 - count(column.len())) * letters.row / 2;
+        for index in 0..count(column.len()) {
+            let y = (2 * index + 1 - count(column.len())) * font.row / 2;
             slots.push(Slot {
                 name: point(left, y),
                 value: point(left + width, y),
             });
         }
-        left += width + letters.value;
+        left += width + font.value;
     }
 
-    let width = left - letters.value + pad;
+    let width = left - font.value + pad;
     for slot in &mut slots {
         slot.name.x -= width / 2;
         slot.value.x -= width / 2;
@@ -325,46 +325,46 @@ fn beside(contents: &Contents, columns: usize, letters: Letters) -> Card {
 }
 
 /// Lays out names and values below the badge, each name above its value if `is_tower`.
-fn below(contents: &Contents, is_tower: bool, letters: Letters) -> Card {
-    let pad = letters.part(50);
-    let radius = letters.part(120);
+fn below(contents: &Contents, is_tower: bool, font: Letters) -> Card {
+    let pad = font.part(50);
+    let radius = font.part(120);
     let count = count(contents.registers.len());
     let value = if contents.has_cells { 155 } else { 125 };
-    let each = if is_tower {
-        letters.name() + letters.part(value)
+    let register_height = if is_tower {
+        font.name() + font.part(value)
     } else {
-        letters.row
+        font.row
     };
 
     let width = contents
         .registers
         .iter()
-        .map(|of| {
+        .map(|widths| {
             if is_tower {
-                letters.wide(of.name).max(letters.part(of.value))
+                font.wide(widths.name).max(font.part(widths.value))
             } else {
-                letters.wide(of.name) + letters.part(40 + of.value)
+                font.wide(widths.name) + font.part(40 + widths.value)
             }
         })
         .max()
         .unwrap_or(0)
         .max(2 * radius)
         + 2 * pad;
-    let height = pad + 2 * radius + pad / 2 + count * each + pad / 2;
+    let height = pad + 2 * radius + pad / 2 + count * register_height + pad / 2;
     let top = -height / 2 + pad + 2 * radius + pad / 2;
 
     let left = pad - width / 2;
     let right = width / 2 - pad;
 
-    let slots = (0..count).map(|nth| {
-        let y = top + nth * each;
+    let slots = (0..count).map(|index| {
+        let y = top + index * register_height;
         let (name, value) = if is_tower {
             (
-                y + letters.name() / 2,
-                y + each - letters.part(value / 2 + 3),
+                y + font.name() / 2,
+                y + register_height - font.part(value / 2 + 3),
             )
         } else {
-            (y + each / 2, y + each / 2)
+            (y + register_height / 2, y + register_height / 2)
         };
         Slot {
             name: point(left, name),

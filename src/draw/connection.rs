@@ -60,15 +60,15 @@ pub struct Track {
 
 /// Returns the connections between these pairs of roles in the order in which their detours nest,
 /// innermost first, so that they do not cross.
-pub fn around_all(scene: &Scene, roles: &BTreeSet<(usize, usize)>) -> Vec<(Actor, Actor)> {
-    if roles.is_empty() {
+pub fn around_all(scene: &Scene, role_pairs: &BTreeSet<(usize, usize)>) -> Vec<(Actor, Actor)> {
+    if role_pairs.is_empty() {
         return Vec::new();
     }
 
     let mut lines: Vec<(Actor, Actor)> = scene
         .connections
         .iter()
-        .filter(|(a, b)| roles.contains(&(a.role, b.role)))
+        .filter(|(a, b)| role_pairs.contains(&(a.role, b.role)))
         .copied()
         .collect();
     lines.sort_by_key(|(a, b)| (b.role - a.role, *a, *b));
@@ -76,9 +76,9 @@ pub fn around_all(scene: &Scene, roles: &BTreeSet<(usize, usize)>) -> Vec<(Actor
 }
 
 /// Returns the width of the lane that holds these detours; 0 if there are none.
-pub fn lane_width(lines: &[(Actor, Actor)], thick: i32) -> i32 {
-    match i32::try_from(lines.len()) {
-        Ok(count @ 1..) => thick + 2 * CLEAR + LANE * (count - 1),
+pub fn lane_width(detours: &[(Actor, Actor)], message_thickness: i32) -> i32 {
+    match i32::try_from(detours.len()) {
+        Ok(count @ 1..) => message_thickness + 2 * CLEAR + LANE * (count - 1),
         _ => 0,
     }
 }
@@ -112,7 +112,7 @@ pub fn tracks(scene: &Scene, role: usize, is_tall: bool) -> Tracks {
         let taken: BTreeSet<Track> = alongside.map(|(_, track)| *track).collect();
 
         let side = column.side(a, b);
-        let mut all = (0..).map(|nth| Track { side, nth });
+        let mut all = (0..).map(|index| Track { side, nth: index });
         let free = all.find(|track| !taken.contains(track));
         tracks.insert((a, b), free.expect("there is always another track"));
     }
@@ -138,10 +138,10 @@ impl Column<'_> {
 
     /// Whether the line between two actors runs beside the column.
     fn is_passed(&self, a: Actor, b: Actor) -> bool {
-        let is_of_both = a.role == self.role && b.role == self.role;
-        let is_of_one = a.role == self.role || b.role == self.role;
-        is_of_both && !self.is_tall
-            || is_of_one && self.is_tall && self.place(b) - self.place(a) > 1
+        let has_both_ends = a.role == self.role && b.role == self.role;
+        let has_an_end = a.role == self.role || b.role == self.role;
+        has_both_ends && !self.is_tall
+            || has_an_end && self.is_tall && self.place(b) - self.place(a) > 1
     }
 
     /// Returns the side of the column on which that line runs: -1 is left, 1 is right.
@@ -162,7 +162,7 @@ impl Column<'_> {
 /// Returns the distance from one track to the next, and the width of all tracks on one side of a
 /// column. If there are few tracks, messages fit side by side on them. On a phone, messages rest in
 /// the gaps between the actors instead.
-pub fn width(tracks: &Tracks, message: i32, is_tall: bool) -> (i32, i32) {
+pub fn width(tracks: &Tracks, message_width: i32, is_tall: bool) -> (i32, i32) {
     let count = tracks
         .values()
         .map(|track| track.nth + 1)
@@ -173,23 +173,29 @@ pub fn width(tracks: &Tracks, message: i32, is_tall: bool) -> (i32, i32) {
     }
 
     // Many tracks move closer together, to span about one and a half messages.
-    let step = (message + 4)
-        .min(message * 3 / 2 / (count - 1).max(1))
+    let step = (message_width + 4)
+        .min(message_width * 3 / 2 / (count - 1).max(1))
         .max(TRACK);
-    (step, 2 * CLEAR + 2 + message + step * (count - 1).max(0))
+    (
+        step,
+        2 * CLEAR + 2 + message_width + step * (count - 1).max(0),
+    )
 }
 
 /// Breaks the text of a message into at most two lines, at the space nearest to its middle.
-pub fn lines(text: &str, lines: usize) -> Vec<String> {
-    let spaces = text.match_indices(' ').map(|(at, _)| at);
-    match spaces.min_by_key(|at| (*at).max(text.len() - at - 1)) {
-        Some(at) if lines > 1 && text.chars().count() >= LINE_MIN => {
+pub fn lines(text: &str, lines_max: usize) -> Vec<String> {
+    let spaces = text.match_indices(' ').map(|(offset, _)| offset);
+    match spaces.min_by_key(|offset| (*offset).max(text.len() - offset - 1)) {
+        Some(offset) if lines_max > 1 && text.chars().count() >= LINE_MIN => {
             // The second line may begin with a foreign word. If the text is in a right-to-left
             // script (U+0590 to U+08FF), a right-to-left mark keeps its direction.
             let first = text.chars().find(|character| character.is_alphabetic());
             let is_right_to_left = matches!(first, Some('\u{590}'..='\u{8FF}'));
             let mark = if is_right_to_left { "\u{200F}" } else { "" };
-            vec![text[..at].to_string(), format!("{mark}{}", &text[at + 1..])]
+            vec![
+                text[..offset].to_string(),
+                format!("{mark}{}", &text[offset + 1..]),
+            ]
         }
         _ => vec![text.to_string()],
     }
@@ -197,21 +203,21 @@ pub fn lines(text: &str, lines: usize) -> Vec<String> {
 
 /// Returns the size of a message with this text on up to `lines_max` lines; with 0 lines it is a
 /// dot. `web/player/draw/pill.js` measures the same.
-pub fn pill(text: &str, letters: Letters, count: usize) -> Size {
-    let size = letters.name();
-    if count == 0 {
+pub fn pill(text: &str, font: Letters, lines_max: usize) -> Size {
+    let font_size = font.name();
+    if lines_max == 0 {
         return Size {
-            width: size,
-            height: size,
+            width: font_size,
+            height: font_size,
         };
     }
 
-    let lines = lines(text, count);
-    let widths = lines.iter().map(|line| measure::bold(line, size));
-    let count = i32::try_from(lines.len()).expect("one or two");
+    let lines = lines(text, lines_max);
+    let widths = lines.iter().map(|line| measure::bold(line, font_size));
+    let lines_max = i32::try_from(lines.len()).expect("one or two");
     Size {
-        width: widths.max().unwrap_or(0) + size,
-        height: count * size * 6 / 5 + size / 2,
+        width: widths.max().unwrap_or(0) + font_size,
+        height: lines_max * font_size * 6 / 5 + font_size / 2,
     }
 }
 
@@ -228,47 +234,47 @@ pub fn between(
     arrangement: &Arrangement,
     from: Actor,
     to: Actor,
-    mut message: Size,
-    lane: &Lane<'_>,
+    mut message_size: Size,
+    routing: &Lane<'_>,
 ) -> Connection {
     let a = arrangement.body(from);
     let b = arrangement.body(to);
-    let nth = lane.around.iter().position(|line| *line == (from, to));
-    if nth.is_some() && lane.is_tall {
+    let detour_index = routing.around.iter().position(|line| *line == (from, to));
+    if detour_index.is_some() && routing.is_tall {
         // On a phone the lane is narrow, so messages in it are dots.
         let dot = arrangement.letters.value / 2;
-        message = Size {
+        message_size = Size {
             width: dot,
             height: dot,
         };
     }
 
     let mut tracks = [from.role, to.role]
-        .map(|role| lane.tracks.get(&role))
+        .map(|role| routing.tracks.get(&role))
         .into_iter()
         .flatten();
     let beside = tracks.find_map(|all| Some((all, all.get(&(from, to))?)));
 
-    let corners = if let Some(nth) = nth {
-        around(arrangement, a, b, message, lane, nth)
+    let corners = if let Some(detour_index) = detour_index {
+        around(arrangement, a, b, message_size, routing, detour_index)
     } else if let Some((all, track)) = beside {
-        let (step, _) = width(all, message.width, lane.is_tall);
-        let mut first = 1 + message.width / 2;
-        if lane.is_tall {
+        let (step, _) = width(all, message_size.width, routing.is_tall);
+        let mut first_offset = 1 + message_size.width / 2;
+        if routing.is_tall {
             // Messages rest in the gaps between the actors.
-            first = TRACK;
-            message = Size {
+            first_offset = TRACK;
+            message_size = Size {
                 width: 0,
                 height: 0,
             };
         }
-        beside_column(a, b, *track, CLEAR + first + step * track.nth)
+        beside_column(a, b, *track, CLEAR + first_offset + step * track.nth)
     } else if from.role == to.role {
         vec![edge(a, b), edge(b, a)]
     } else {
-        vec![side(a, b, lane.is_tall), side(b, a, lane.is_tall)]
+        vec![side(a, b, routing.is_tall), side(b, a, routing.is_tall)]
     };
-    let (seen, is_clear) = seen(arrangement, from, to, &corners, message);
+    let (seen, is_clear) = seen(arrangement, from, to, &corners, message_size);
     Connection {
         from,
         to,
@@ -316,30 +322,30 @@ fn around(
     arrangement: &Arrangement,
     a: Area,
     b: Area,
-    message: Size,
-    lane: &Lane<'_>,
-    nth: usize,
+    message_size: Size,
+    routing: &Lane<'_>,
+    detour_index: usize,
 ) -> Vec<Point> {
-    let all = arrangement
+    let bounds = arrangement
         .at
         .values()
         .copied()
         .reduce(Area::union)
         .expect("a cast has an actor");
     let int = |number: usize| i32::try_from(number).expect("a cast has few lines");
-    let beyond = lane.thick / 2 + BEND + LANE * int(nth);
+    let beyond = routing.thick / 2 + BEND + LANE * int(detour_index);
 
     // Lines that leave different actors of a role stay apart. Near their receivers, they join.
-    let role = lane.around[nth].0.role;
-    let later = lane.around[nth + 1..]
+    let role = routing.around[detour_index].0.role;
+    let later = routing.around[detour_index + 1..]
         .iter()
         .filter(|(from, _)| from.role == role);
     let apart = BEND + LANE * int(later.count());
 
-    if lane.is_tall {
-        let x = all.right() + beyond;
-        let y1 = a.bottom() + message.height / 2 + apart;
-        let y2 = b.top() - message.height / 2 - BEND;
+    if routing.is_tall {
+        let x = bounds.right() + beyond;
+        let y1 = a.bottom() + message_size.height / 2 + apart;
+        let y2 = b.top() - message_size.height / 2 - BEND;
 
         return vec![
             point(a.x, a.bottom()),
@@ -351,9 +357,9 @@ fn around(
         ];
     }
 
-    let y = all.bottom() + beyond;
-    let x1 = a.right() + message.width / 2 + apart;
-    let x2 = b.left() - message.width / 2 - BEND;
+    let y = bounds.bottom() + beyond;
+    let x1 = a.right() + message_size.width / 2 + apart;
+    let x2 = b.left() - message_size.width / 2 - BEND;
 
     vec![
         point(a.right(), a.y),
@@ -367,11 +373,11 @@ fn around(
 
 /// Returns the corners of a line out of the side of one card, along a track at `distance` from the
 /// column, and into the side of the other.
-fn beside_column(a: Area, b: Area, track: Track, away: i32) -> Vec<Point> {
+fn beside_column(a: Area, b: Area, track: Track, distance: i32) -> Vec<Point> {
     let edge = |card: Area| card.x + track.side * card.width / 2;
     let x = match track.side {
-        1 => edge(a).max(edge(b)) + away,
-        _ => edge(a).min(edge(b)) - away,
+        1 => edge(a).max(edge(b)) + distance,
+        _ => edge(a).min(edge(b)) - distance,
     };
 
     // Outer tracks attach nearer to the middle of a card, so that the lines do not cross.
@@ -393,11 +399,11 @@ fn seen(
     from: Actor,
     to: Actor,
     corners: &[Point],
-    message: Size,
+    message_size: Size,
 ) -> (Vec<Point>, bool) {
-    let line = corners
+    let bounds = corners
         .iter()
-        .map(|corner| Area::around(*corner, message))
+        .map(|corner| Area::around(*corner, message_size))
         .reduce(Area::union)
         .expect("a line has two ends");
 
@@ -406,7 +412,7 @@ fn seen(
     let near = arrangement
         .at
         .iter()
-        .filter(|(_, card)| line.meets(**card, CLEAR + 1));
+        .filter(|(_, card)| bounds.meets(**card, CLEAR + 1));
     let near: Vec<(bool, Area)> = near
         .map(|(actor, card)| ([from, to].contains(actor), *card))
         .collect();
@@ -417,12 +423,13 @@ fn seen(
         height: 0,
     };
     let mut others = near.iter().filter(|(is_own, _)| !is_own);
-    let is_free = !others.any(|(_, card)| points.iter().any(|at| covers(*card, *at, dot, 4)));
+    let is_free =
+        !others.any(|(_, card)| points.iter().any(|sample| covers(*card, *sample, dot, 4)));
 
     let pieces: Vec<&[Point]> = points
-        .split(|at| {
+        .split(|sample| {
             near.iter()
-                .any(|(_, card)| covers(*card, *at, message, CLEAR))
+                .any(|(_, card)| covers(*card, *sample, message_size, CLEAR))
         })
         .filter(|piece| !piece.is_empty())
         .collect();
@@ -439,23 +446,26 @@ fn seen(
     };
 
     // A width of 0 means that the picture has no messages, only lines.
-    let is_clear = is_free && (message.width == 0 || (pieces.len() == 1 && is_long));
+    let is_clear = is_free && (message_size.width == 0 || (pieces.len() == 1 && is_long));
     (longest, is_clear)
 }
 
 /// Whether a box of this size centred on `point` comes within `margin` of a card.
 #[inline]
-fn covers(card: Area, point: Point, size: Size, air: i32) -> bool {
-    Area::around(point, size).meets(card, air)
+fn covers(card: Area, point: Point, size: Size, margin: i32) -> bool {
+    Area::around(point, size).meets(card, margin)
 }
 
 /// Samples a line at evenly spaced points on each of its segments.
 fn points(corners: &[Point]) -> Vec<Point> {
     let mut points = Vec::with_capacity(corners.len() * (POINTS as usize + 1));
     for ends in corners.windows(2) {
-        for nth in 0..=POINTS {
-            let on = |from: i32, to: i32| from + (to - from) * nth / POINTS;
-            points.push(point(on(ends[0].x, ends[1].x), on(ends[0].y, ends[1].y)));
+        for index in 0..=POINTS {
+            let interpolate = |from: i32, to: i32| from + (to - from) * index / POINTS;
+            points.push(point(
+                interpolate(ends[0].x, ends[1].x),
+                interpolate(ends[0].y, ends[1].y),
+            ));
         }
     }
 

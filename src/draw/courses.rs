@@ -41,8 +41,8 @@ pub type Stop = (u32, Point);
 
 impl Course {
     /// Returns the rectangle that the message covers at `time_ms`.
-    pub fn at(&self, time: u32) -> Area {
-        Area::around(place_at(&self.stops, time), self.size)
+    pub fn at(&self, time_ms: u32) -> Area {
+        Area::around(place_at(&self.stops, time_ms), self.size)
     }
 }
 
@@ -80,7 +80,7 @@ pub fn flights(scene: &Scene, play: &Play, space: &Space<'_>, lost_ms: u32) -> F
         let size = connection::pill(&trip.label, arrangement.letters, arrangement.lines);
         let (line, is_shown) = space.line(trip.from, trip.to, size.width);
 
-        let (wish, time) = if trip.is_lost {
+        let (preferred_fraction, time) = if trip.is_lost {
             (1.0, trip.time.clone())
         } else {
             (0.5, rests(&trip.time))
@@ -91,103 +91,107 @@ pub fn flights(scene: &Scene, play: &Play, space: &Space<'_>, lost_ms: u32) -> F
             ends: (trip.from, trip.to),
             line,
             size,
-            wish,
+            wish: preferred_fraction,
             time,
         });
     }
 
-    let (places, scale) = rest::places(&messages, space);
+    let (placements, scale) = rest::places(&messages, space);
     let lines = messages.into_iter().map(|message| message.line);
 
-    let mut courses = Vec::new();
-    for (((trip, line), is_shown), place) in trips.into_iter().zip(lines).zip(are_shown).zip(places)
+    let mut planned = Vec::new();
+    for (((trip, line), is_shown), placement) in
+        trips.into_iter().zip(lines).zip(are_shown).zip(placements)
     {
         let stops = if trip.is_lost {
-            vec![(trip.time.start, place.area.centre())]
+            vec![(trip.time.start, placement.area.centre())]
         } else {
-            stops(&line, &place, &trip.time)
+            stops(&line, &placement, &trip.time)
         };
 
-        courses.push(Course {
+        planned.push(Course {
             from: trip.from,
-            label: place.label(&trip.label),
+            label: placement.label(&trip.label),
             is_lost: trip.is_lost,
             time: trip.time,
             stops,
-            size: place.area.size(),
+            size: placement.area.size(),
             line: (!is_shown).then_some(line),
         });
     }
 
-    Flights { courses, scale }
+    Flights {
+        courses: planned,
+        scale,
+    }
 }
 
 /// Returns the last of `moments` at which the most messages are in flight and readable. All times
 /// are in milliseconds.
 pub fn busiest(
-    courses: &[Course],
+    trajectories: &[Course],
     arrangement: &Arrangement,
     moments: impl Iterator<Item = u32>,
 ) -> u32 {
-    let moments = moments.max_by_key(|at| readable(courses, arrangement, *at));
+    let moments = moments.max_by_key(|time_ms| readable(trajectories, arrangement, *time_ms));
     moments.unwrap_or(0)
 }
 
 /// Ranks a moment: more readable messages win, then fewer covered ones, then the later time.
 fn readable(
-    courses: &[Course],
+    trajectories: &[Course],
     arrangement: &Arrangement,
-    at: u32,
+    time_ms: u32,
 ) -> (usize, Reverse<usize>, u32) {
-    let flying = courses
+    let flying = trajectories
         .iter()
-        .filter(|course| course.time.contains(&at) && !course.is_lost);
-    let pills: Vec<Area> = flying.map(|course| course.at(at)).collect();
+        .filter(|trajectory| trajectory.time.contains(&time_ms) && !trajectory.is_lost);
+    let pills: Vec<Area> = flying.map(|trajectory| trajectory.at(time_ms)).collect();
 
     let mut covered = 0;
 
-    for (nth, pill) in pills.iter().enumerate() {
+    for (index, pill) in pills.iter().enumerate() {
         let others = pills
             .iter()
             .enumerate()
-            .filter(|(other, _)| *other != nth)
+            .filter(|(other, _)| *other != index)
             .map(|(_, other)| other);
         let mut all = arrangement.at.values().chain(others);
         covered += usize::from(all.any(|other| pill.meets(*other, 0)));
     }
 
-    (pills.len() - covered, Reverse(covered), at)
+    (pills.len() - covered, Reverse(covered), time_ms)
 }
 
 /// Returns the interval in which a message rests, given that in which it is in flight.
-fn rests(time: &Range<u32>) -> Range<u32> {
-    let half = TRAVEL_MS.min(time.end - time.start) / 2;
-    time.start + half..time.end - half
+fn rests(flight_time: &Range<u32>) -> Range<u32> {
+    let half = TRAVEL_MS.min(flight_time.end - flight_time.start) / 2;
+    flight_time.start + half..flight_time.end - half
 }
 
 /// Returns the waypoints of a message from its sender to its resting position, and from there to
 /// its receiver.
-fn stops(line: &Line, place: &Place, time: &Range<u32>) -> Vec<Stop> {
+fn stops(line: &Line, placement: &Place, time: &Range<u32>) -> Vec<Stop> {
     let rests = rests(time);
-    let comes = rests.start - time.start;
-    let goes = time.end - rests.end;
+    let approach_ms = rests.start - time.start;
+    let departure_ms = time.end - rests.end;
     let steps = if line.len() > 2 { BENT_STEPS } else { 1 };
-    let (from, to) = place.open;
+    let (from, to) = placement.open;
 
     let mut stops = Vec::new();
-    for nth in 0..=steps {
-        let share = f64::from(nth) / f64::from(steps);
+    for index in 0..=steps {
+        let share = f64::from(index) / f64::from(steps);
         stops.push((
-            time.start + comes * nth / steps,
-            between(line, place, from, share),
+            time.start + approach_ms * index / steps,
+            between(line, placement, from, share),
         ));
     }
 
-    for nth in (0..=steps).rev() {
-        let share = f64::from(nth) / f64::from(steps);
+    for index in (0..=steps).rev() {
+        let share = f64::from(index) / f64::from(steps);
         stops.push((
-            time.end - goes * nth / steps,
-            between(line, place, to, share),
+            time.end - departure_ms * index / steps,
+            between(line, placement, to, share),
         ));
     }
 
@@ -196,26 +200,26 @@ fn stops(line: &Line, place: &Place, time: &Range<u32>) -> Vec<Stop> {
 
 /// Returns the position of a message that has covered `progress` (0 to 1) of the way from the
 /// fraction `end` of its line to its resting position, which may be beside the line.
-fn between(line: &Line, place: &Place, end: f64, share: f64) -> Point {
-    let middle = along(line, place.part);
-    let right = f64::from(place.area.x - middle.x) * share;
-    let down = f64::from(place.area.y - middle.y) * share;
-    let Point { x, y } = along(line, end + (place.part - end) * share);
+fn between(line: &Line, placement: &Place, end: f64, progress: f64) -> Point {
+    let middle = along(line, placement.part);
+    let right = f64::from(placement.area.x - middle.x) * progress;
+    let down = f64::from(placement.area.y - middle.y) * progress;
+    let Point { x, y } = along(line, end + (placement.part - end) * progress);
     point(x + right.round() as i32, y + down.round() as i32)
 }
 
 /// Interpolates the position of a message at `time_ms`.
-fn place_at(stops: &[Stop], at: u32) -> Point {
-    let after = stops.partition_point(|(time, _)| *time <= at);
-    let (since, from) = stops[after.max(1) - 1];
-    let (until, to) = stops[after.min(stops.len() - 1)];
-    if at <= since || until <= since {
+fn place_at(waypoints: &[Stop], time_ms: u32) -> Point {
+    let after = waypoints.partition_point(|(time, _)| *time <= time_ms);
+    let (since, from) = waypoints[after.max(1) - 1];
+    let (until, to) = waypoints[after.min(waypoints.len() - 1)];
+    if time_ms <= since || until <= since {
         return from;
     }
 
-    let part = f64::from(at - since) / f64::from(until - since);
-    let between = |from: i32, to: i32| from + (f64::from(to - from) * part).round() as i32;
-    point(between(from.x, to.x), between(from.y, to.y))
+    let fraction = f64::from(time_ms - since) / f64::from(until - since);
+    let lerp = |from: i32, to: i32| from + (f64::from(to - from) * fraction).round() as i32;
+    point(lerp(from.x, to.x), lerp(from.y, to.y))
 }
 
 /// A message of a run, before it is placed.
@@ -232,14 +236,14 @@ struct Trip {
 /// Returns the trip of a message, or `None` if it was never sent or the picture lacks one of its
 /// ends.
 fn trip(scene: &Scene, play: &Play, ends: &Ends, envelope: &Envelope) -> Option<Trip> {
-    let (left, _) = play.story.run.flights.get(&envelope.id)?;
+    let (sent_ms, _) = play.story.run.flights.get(&envelope.id)?;
     let end = ends.get(&envelope.id).copied();
     let (arrives, is_lost) = end.unwrap_or((u32::MAX, false));
     Some(Trip {
         from: play.actor(&scene.cast, envelope.from)?,
         to: play.actor(&scene.cast, envelope.to)?,
         label: message(&play.program, &play.cluster, envelope),
-        time: *left..arrives,
+        time: *sent_ms..arrives,
         is_lost,
     })
 }

@@ -16,11 +16,11 @@ pub struct Rule<'a> {
 
 /// Parses a style sheet, or the block of a rule such as `@media`. Concatenating the `text` of the
 /// results gives the input.
-pub fn rules(style: &str) -> Vec<Rule<'_>> {
-    let mut parser = Parser::new(style);
+pub fn rules(css: &str) -> Vec<Rule<'_>> {
+    let mut parser = Parser::new(css);
     let mut rules = Vec::new();
     loop {
-        let begins = parser.position();
+        let text_start = parser.position();
         parser.skip_whitespace();
         let start = parser.position();
 
@@ -32,7 +32,7 @@ pub fn rules(style: &str) -> Vec<Rule<'_>> {
                 Ok(token) if opens(&token) => drop(inside(&mut parser)),
                 Ok(_) => {}
                 Err(_) => {
-                    let text = parser.slice_from(begins);
+                    let text = parser.slice_from(text_start);
                     rules.push(Rule {
                         text,
                         prelude: "",
@@ -45,7 +45,7 @@ pub fn rules(style: &str) -> Vec<Rule<'_>> {
 
         let prelude = parser.slice(start..end).trim_end();
         rules.push(Rule {
-            text: parser.slice_from(begins),
+            text: parser.slice_from(text_start),
             prelude,
             block,
         });
@@ -57,7 +57,7 @@ pub fn declarations(block: &str) -> Vec<(&str, &str)> {
     let declarations = split(block, &Token::Semicolon)
         .into_iter()
         .filter(|part| !part.contains('{'))
-        .filter_map(|it| it.split_once(':'));
+        .filter_map(|declaration| declaration.split_once(':'));
     declarations
         .map(|(name, value)| (name.trim(), value.trim()))
         .collect()
@@ -91,7 +91,7 @@ pub fn split<'a>(text: &'a str, separator: &Token<'_>) -> Vec<&'a str> {
 
 /// Replaces each call of `function` in a value, innermost first, with the result of `replacement`
 /// for its arguments.
-pub fn replaced(value: &str, function: &str, change: fn(&[String]) -> String) -> String {
+pub fn replaced(value: &str, function: &str, replacement: fn(&[String]) -> String) -> String {
     if !value.to_ascii_lowercase().contains(function) {
         return value.to_string();
     }
@@ -113,14 +113,18 @@ pub fn replaced(value: &str, function: &str, change: fn(&[String]) -> String) ->
 
         let inner = inside(&mut parser);
         let all = parser.slice_from(start);
-        let within = |part| replaced(part, function, change);
+        let recurse = |part| replaced(part, function, replacement);
 
         match token {
             Token::Function(name) if name.eq_ignore_ascii_case(function) => {
-                let arguments = split(inner, &Token::Comma).into_iter().map(within);
-                text.push_str(&change(&arguments.collect::<Vec<_>>()));
+                let arguments = split(inner, &Token::Comma).into_iter().map(recurse);
+                text.push_str(&replacement(&arguments.collect::<Vec<_>>()));
             }
-            _ => text.extend([opening, &within(inner), &all[opening.len() + inner.len()..]]),
+            _ => text.extend([
+                opening,
+                &recurse(inner),
+                &all[opening.len() + inner.len()..],
+            ]),
         }
     }
 }

@@ -16,26 +16,26 @@ const RADIUS: i32 = 30;
 pub const RING: i32 = 5;
 
 /// Draws the figure of an actor, centred on (0, 0).
-pub fn draw(scene: &Scene, actor: Actor, look: Look, card: &Card, letters: Letters) -> Group {
-    let mut group = body(scene, actor, look, card, letters);
+pub fn draw(scene: &Scene, actor: Actor, look: Look, card: &Card, font: Letters) -> Group {
+    let mut group = body(scene, actor, look, card, font);
     let registers = scene.registers.get(&actor).map_or(&[][..], Vec::as_slice);
 
-    for (nth, (register, _)) in registers.iter().zip(&card.slots).enumerate() {
-        let mut value = value(register, nth, card);
-        if scene.still.changed.contains(&(actor, nth)) {
+    for (index, (register, _)) in registers.iter().zip(&card.slots).enumerate() {
+        let mut value = value(register, index, card);
+        if scene.still.changed.contains(&(actor, index)) {
             value = Group::new().set("class", "changed").add(value);
         }
-        group = group.add(label(register, nth, card)).add(value);
+        group = group.add(label(register, index, card)).add(value);
     }
 
     match scene.says.get(&actor) {
-        Some(says) => group.add(bubble(says, card, letters)),
+        Some(says) => group.add(bubble(says, card, font)),
         None => group,
     }
 }
 
 /// Draws the figure without registers and speech bubble.
-pub fn body(scene: &Scene, actor: Actor, look: Look, card: &Card, letters: Letters) -> Group {
+pub fn body(scene: &Scene, actor: Actor, look: Look, card: &Card, font: Letters) -> Group {
     let is_lit = scene.lit.contains(&actor);
     let classes: Vec<&str> = [
         (look.class, true),
@@ -45,7 +45,7 @@ pub fn body(scene: &Scene, actor: Actor, look: Look, card: &Card, letters: Lette
         ("dim", !scene.lit.is_empty() && !is_lit),
     ]
     .into_iter()
-    .filter(|(_, is_so)| *is_so)
+    .filter(|(_, applies)| *applies)
     .map(|(class, _)| class)
     .collect();
 
@@ -53,23 +53,25 @@ pub fn body(scene: &Scene, actor: Actor, look: Look, card: &Card, letters: Lette
 
     // A scene that plays needs the ring even while it is hidden, because the player may show it.
     if scene.play.is_some() || scene.isolated.contains(&actor) {
-        group = group.add(rectangle("ring", card, RING, letters));
+        group = group.add(rectangle("ring", card, RING, font));
     }
 
     let registers = scene.registers.get(&actor);
     if registers.is_some_and(|registers| !registers.is_empty()) {
-        group = group.add(rectangle("panel", card, 0, letters));
+        group = group.add(rectangle("panel", card, 0, font));
     }
 
     group.add(badge(scene, actor, look, card))
 }
 
 /// Draws the name of the register at `index` on the card.
-pub fn label(register: &ShownRegister, nth: usize, card: &Card) -> Text {
-    let label = Text::new(register.name.as_str()).set("class", format!("label n{nth}"));
-    let place = card.slots[nth].name;
+pub fn label(register: &ShownRegister, index: usize, card: &Card) -> Text {
+    let label = Text::new(register.name.as_str()).set("class", format!("label n{index}"));
+    let position = card.slots[index].name;
     // `dy=".35em"` centres text vertically on its position, here and elsewhere.
-    label.set("dy", ".35em").set("transform", place.translate())
+    label
+        .set("dy", ".35em")
+        .set("transform", position.translate())
 }
 
 /// Adds the attributes by which tests, scripts and screen readers identify the actor.
@@ -84,12 +86,12 @@ pub fn name(figure: Group, scene: &Scene, actor: Actor) -> Group {
 }
 
 /// Returns the rectangle of an actor without its speech bubble, grown by `outset` on each side.
-pub fn outline(card: &Card, more: i32) -> Area {
+pub fn outline(card: &Card, outset: i32) -> Area {
     Area {
         x: card.aside,
         y: card.above / 2,
-        width: card.body + 2 * more,
-        height: card.height - card.above + 2 * more,
+        width: card.body + 2 * outset,
+        height: card.height - card.above + 2 * outset,
     }
 }
 
@@ -99,33 +101,34 @@ pub fn scale(card: &Card) -> i32 {
 }
 
 /// Returns the corner radius of an actor's outline. Around a bare badge, the outline is a circle.
-pub fn corner(card: &Card, area: Area, letters: Letters) -> i32 {
+pub fn corner(card: &Card, area: Area, font: Letters) -> i32 {
     if card.slots.is_empty() {
         area.height / 2
     } else {
-        letters.part(50)
+        font.part(50)
     }
 }
 
 /// Draws the outline of an actor, grown by `outset` on each side.
-pub fn rectangle(class: &str, card: &Card, more: i32, letters: Letters) -> Rectangle {
-    let area = outline(card, more);
+pub fn rectangle(class: &str, card: &Card, outset: i32, font: Letters) -> Rectangle {
+    let area = outline(card, outset);
     Rectangle::new()
         .set("class", class)
         .set("x", area.left())
         .set("y", area.top())
         .set("width", area.width)
         .set("height", area.height)
-        .set("rx", corner(card, area, letters))
+        .set("rx", corner(card, area, font))
 }
 
 /// Draws the shape of the role with its initial and the actor's number.
 fn badge(scene: &Scene, actor: Actor, look: Look, card: &Card) -> Group {
-    let (role, number_of) = &scene.cast.roles[actor.role];
-    let called = scene.cast.called.get(role);
-    let own = called.and_then(|called| called.of(actor.number));
-    let mut initial = show::first_letter(own.unwrap_or(&describe::role_name(scene, role, 1)));
-    if *number_of > 1 && own.is_none() {
+    let (role, n_actors) = &scene.cast.roles[actor.role];
+    let custom_names = scene.cast.called.get(role);
+    let custom_name = custom_names.and_then(|custom_names| custom_names.of(actor.number));
+    let mut initial =
+        show::first_letter(custom_name.unwrap_or(&describe::role_name(scene, role, 1)));
+    if *n_actors > 1 && custom_name.is_none() {
         initial.push_str(&actor.number.to_string());
     }
 
@@ -134,14 +137,14 @@ fn badge(scene: &Scene, actor: Actor, look: Look, card: &Card) -> Group {
 
     let shift = look::initial_shift(look, RADIUS);
     // A long name is scaled down to 85 % of the badge's diameter. `stage.css` sets it at 25px.
-    let size = 100 * (RADIUS * 17 / 10) / measure::bold(&initial, 25).max(1);
+    let fit_percent = 100 * (RADIUS * 17 / 10) / measure::bold(&initial, 25).max(1);
     let mut text = Text::new(initial)
         .set("class", "initial")
         .set("y", shift)
         .set("dy", ".35em");
 
-    if name.is_some() && size < 100 {
-        let scale = number(f64::from(size) / 100.0);
+    if name.is_some() && fit_percent < 100 {
+        let scale = number(f64::from(fit_percent) / 100.0);
         text = text.set("transform", format!("scale({scale})"));
     }
 
@@ -149,16 +152,16 @@ fn badge(scene: &Scene, actor: Actor, look: Look, card: &Card) -> Group {
     let shape = Group::new()
         .set("class", "shape")
         .add(look::shape(look, RADIUS * 9 / 10));
-    let place = card.badge.translate();
+    let translation = card.badge.translate();
     Group::new()
         .set("class", "badge")
-        .set("transform", format!("{place} scale({scale})"))
+        .set("transform", format!("{translation} scale({scale})"))
         .add(shape)
         .add(text)
 }
 
 /// Draws the value of the register at `index` on the card.
-pub fn value(register: &ShownRegister, nth: usize, card: &Card) -> Group {
+pub fn value(register: &ShownRegister, index: usize, card: &Card) -> Group {
     let group = Group::new();
 
     let (class, group) = match &register.form {
@@ -178,15 +181,15 @@ pub fn value(register: &ShownRegister, nth: usize, card: &Card) -> Group {
     };
 
     group
-        .set("transform", card.slots[nth].value.translate())
-        .set("class", format!("value {class}v{nth}"))
+        .set("transform", card.slots[index].value.translate())
+        .set("class", format!("value {class}v{index}"))
         .set("data-register", register.register.as_str())
         .set("data-value", register.raw.as_str())
 }
 
 /// Formats a length in percent of the font size as `em`.
-fn em(hundredths: i32) -> String {
-    format!("{}em", number(f64::from(hundredths) / 100.0))
+fn em(percent: i32) -> String {
+    format!("{}em", number(f64::from(percent) / 100.0))
 }
 
 fn int(number: usize) -> i32 {
@@ -195,78 +198,78 @@ fn int(number: usize) -> i32 {
 
 /// Draws the last entries of a list, one per cell, and empty cells for entries to come. If some are
 /// hidden, an overflow marker in front says how many. `cell_width` is in percent of the font size.
-fn cells(mut group: Group, items: &[String], width: i32, count: usize) -> Group {
-    let is_cut = items.len() > count;
+fn cells(mut group: Group, items: &[String], cell_width: i32, n_cells: usize) -> Group {
+    let overflows = items.len() > n_cells;
 
     // If there is only one cell, the marker stands beside it.
-    let for_sign = usize::from(is_cut && count > 1);
-    let hidden = (items.len() + for_sign).saturating_sub(count);
+    let marker_cells = usize::from(overflows && n_cells > 1);
+    let hidden = (items.len() + marker_cells).saturating_sub(n_cells);
 
-    for nth in 0..count {
+    for index in 0..n_cells {
         // Values are right-aligned, so the cells extend to the left of the origin.
-        let left = (int(nth) - int(count)) * width;
+        let left = (int(index) - int(n_cells)) * cell_width;
         let mut cell = Rectangle::new()
             .set("x", em(left + 4))
             .set("y", em(-68))
-            .set("width", em(width - 8))
+            .set("width", em(cell_width - 8))
             .set("height", em(136))
             .set("rx", em(18));
 
         // The marker takes the place of the first cell, which stays in the markup but is hidden.
-        let item = if nth < for_sign {
+        let item = if index < marker_cells {
             cell = cell.set("visibility", "hidden");
             None
         } else {
-            items.get(hidden + nth - for_sign)
+            items.get(hidden + index - marker_cells)
         };
         if item.is_some() {
             cell = cell.set("class", "filled");
         }
 
         let text = Text::new(item.map(String::as_str).unwrap_or_default())
-            .set("x", em(left + width / 2))
+            .set("x", em(left + cell_width / 2))
             .set("dy", ".35em");
         group = group.add(cell).add(text);
     }
 
-    let x = if count > 1 {
-        width / 2 - int(count) * width
+    let x = if n_cells > 1 {
+        cell_width / 2 - int(n_cells) * cell_width
     } else {
-        -width - card::HIDDEN / 2
+        -cell_width - card::HIDDEN / 2
     };
-    let sign = if is_cut {
+    let marker = if overflows {
         format!("+{hidden}…")
     } else {
         String::new()
     };
     // The marker is set at 0.75em, so its own `em` is smaller by that factor.
-    let sign = Text::new(sign)
+    let marker = Text::new(marker)
         .set("class", "more")
         .set("x", em(x * 4 / 3))
         .set("dy", ".35em");
-    group.add(sign)
+    group.add(marker)
 }
 
 /// Draws one dot for each actor that can be in a set, and fills those that are. If the protocol
 /// asks for a majority, a line under the dots shows that there is one.
 fn dots(mut group: Group, members: &[bool], asks_majority: bool) -> Group {
-    let of = members.len();
+    let n_members = members.len();
     // Each dot is centred in a slot of 0.95em, to the left of the origin.
-    let x = |nth: usize| (int(nth) - int(of)) * 95 + 48;
+    let x = |index: usize| (int(index) - int(n_members)) * 95 + 48;
 
-    for (nth, is_in) in members.iter().enumerate() {
-        let mut dot = Circle::new().set("cx", em(x(nth))).set("r", em(34));
-        if *is_in {
+    for (index, is_member) in members.iter().enumerate() {
+        let mut dot = Circle::new().set("cx", em(x(index))).set("r", em(34));
+        if *is_member {
             dot = dot.set("class", "filled");
         }
         group = group.add(dot);
     }
 
-    if asks_majority && of > 0 {
-        let is_majority = members.iter().filter(|is_in| **is_in).count() > of / 2;
+    if asks_majority && n_members > 0 {
+        let is_majority = members.iter().filter(|is_member| **is_member).count() > n_members / 2;
         let line = Line::new()
             .set("x1", em(x(0) - 34))
-            .set("x2", em(x(of - 1) + 34))
+            .set("x2", em(x(n_members - 1) + 34))
             .set("y1", em(55))
             .set("y2", em(55))
             .set("visibility", if is_majority { "visible" } else { "hidden" });
@@ -277,9 +280,9 @@ fn dots(mut group: Group, members: &[bool], asks_majority: bool) -> Group {
 
 /// Draws the speech bubble of an actor. All lengths are relative to the font size because each
 /// arrangement of a picture has its own.
-fn bubble(says: &str, card: &Card, letters: Letters) -> Group {
-    let width = card::bubble(says);
-    let (place, tail_to) = bubble_at(says, card, letters);
+fn bubble(message: &str, card: &Card, font: Letters) -> Group {
+    let width = card::bubble(message);
+    let (position, tail_to) = bubble_at(message, card, font);
 
     let panel = Rectangle::new()
         .set("x", em(-width / 2))
@@ -293,10 +296,10 @@ fn bubble(says: &str, card: &Card, letters: Letters) -> Group {
     }
 
     // The text is set at 0.8em, so 0.91 of its own `em` is the middle of the 1.45em panel.
-    let text = Text::new(says).set("y", em(91)).set("dy", ".35em");
+    let text = Text::new(message).set("y", em(91)).set("dy", ".35em");
     Group::new()
         .set("class", "bubble")
-        .set("transform", place.translate())
+        .set("transform", position.translate())
         .add(tail)
         .add(panel)
         .add(text)
@@ -304,24 +307,24 @@ fn bubble(says: &str, card: &Card, letters: Letters) -> Group {
 
 /// Returns the middle of the top edge of a speech bubble. If the bubble is beside its actor, also
 /// returns the translation of its tail, which is then rotated to be horizontal.
-pub fn bubble_at(says: &str, card: &Card, letters: Letters) -> (Point, Option<Point>) {
+pub fn bubble_at(text: &str, card: &Card, font: Letters) -> (Point, Option<Point>) {
     if card.aside == 0 {
         return (point(0, -card.height / 2), None);
     }
 
-    let half = letters.part(card::bubble(says)) / 2;
-    let from_actor = card.radius + letters.part(card::TO_BUBBLE) + half;
+    let half = font.part(card::bubble(text)) / 2;
+    let from_actor = card.radius + font.part(card::TO_BUBBLE) + half;
     let x = card.aside - card.aside.signum() * from_actor;
 
     // The tail is drawn from 1.45em to 1.75em; this moves it to the edge that faces the actor.
     let is_left = x < card.aside;
     let tail = if is_left {
-        half - letters.part(145)
+        half - font.part(145)
     } else {
-        -half - letters.part(175)
+        -half - font.part(175)
     };
 
-    let middle = letters.part(72);
+    let middle = font.part(72);
     (point(x, -middle), Some(point(tail, middle)))
 }
 

@@ -55,27 +55,31 @@ pub struct Part {
 
 /// Places the actors of a scene at the starts of their lifelines, with the cheapest font and height
 /// at which everything fits, or else the most expensive.
-pub fn arrange(scene: &Scene, history: &History, room: Room) -> Arrangement {
+pub fn arrange(scene: &Scene, history: &History, viewport: Room) -> Arrangement {
     // Larger text would dominate the diagram.
-    let letters = room
+    let font = viewport
         .letters
         .iter()
-        .filter(|(value, _, price)| *value <= LETTERS_MAX && *price <= LEGIBLE);
+        .filter(|(value, _, cost)| *value <= LETTERS_MAX && *cost <= LEGIBLE);
 
-    let mut plans: Vec<(i32, Letters, i32)> = Vec::new();
-    for &(value, row, small) in letters {
+    let mut candidates: Vec<(i32, Letters, i32)> = Vec::new();
+    for &(value, row, font_cost) in font {
         let row = value * row / 100;
-        let letters = Letters { value, row };
-        for (height, high) in room.heights {
-            plans.push((small + high, letters, room.height * height / 100));
+        let font = Letters { value, row };
+        for (height, height_cost) in viewport.heights {
+            candidates.push((
+                font_cost + height_cost,
+                font,
+                viewport.height * height / 100,
+            ));
         }
     }
-    plans.sort_by_key(|(price, ..)| *price);
+    candidates.sort_by_key(|(cost, ..)| *cost);
 
     let mut last = None;
 
-    for (_, letters, height) in plans {
-        let (fits, arrangement) = place(scene, history, letters, Room { height, ..room });
+    for (_, font, height) in candidates {
+        let (fits, arrangement) = place(scene, history, font, Room { height, ..viewport });
         if fits {
             return arrangement;
         }
@@ -86,29 +90,29 @@ pub fn arrange(scene: &Scene, history: &History, room: Room) -> Arrangement {
 }
 
 /// Places the actors with this font. Also returns whether everything fits.
-fn place(scene: &Scene, history: &History, letters: Letters, room: Room) -> (bool, Arrangement) {
+fn place(scene: &Scene, history: &History, font: Letters, viewport: Room) -> (bool, Arrangement) {
     let Room {
         width,
         height,
         is_tall,
         ..
-    } = room;
+    } = viewport;
     let size = Size { width, height };
     let (along, across) = turned(is_tall, width, height);
 
     // The outermost lifelines keep away from the edges, so that their values have room.
-    let value = letters.value;
-    let radius = letters.part(130);
+    let font_size = font.value;
+    let radius = font.part(130);
 
     let mut widest = 0;
-    let mut highest = value;
+    let mut highest = font_size;
     for mark in &history.marks {
-        let text = Values::of(mark, value);
+        let text = Values::of(mark, font_size);
         widest = widest.max(text.width);
         highest = highest.max(text.height);
     }
 
-    let edge = value + if is_tall { widest } else { highest };
+    let edge = font_size + if is_tall { widest } else { highest };
     let edge = edge.max(radius + RIM);
 
     let count = i32::try_from(scene.cast.actors().count()).expect("a cast is small");
@@ -119,15 +123,15 @@ fn place(scene: &Scene, history: &History, letters: Letters, room: Room) -> (boo
         height: 2 * radius,
     };
 
-    let at = (0..).zip(scene.cast.actors()).map(|(nth, actor)| {
-        let beside = (2 * nth + 1 - count) * pitch / 2;
-        let (x, y) = turned(is_tall, radius + RIM - along / 2, beside);
+    let at = (0..).zip(scene.cast.actors()).map(|(index, actor)| {
+        let offset = (2 * index + 1 - count) * pitch / 2;
+        let (x, y) = turned(is_tall, radius + RIM - along / 2, offset);
         (actor, Area::around(point(x, y), badge))
     });
     let used = (2 * edge + (count - 1) * pitch).min(height);
 
     let arrangement = Arrangement {
-        letters,
+        letters: font,
         cards: vec![card::badge(radius); scene.cast.roles.len()],
         at: at.collect(),
         connections: Vec::new(),
@@ -143,20 +147,20 @@ fn place(scene: &Scene, history: &History, letters: Letters, room: Room) -> (boo
         is_tall,
     };
 
-    let between = if is_tall {
-        widest + 2 * value
+    let pitch_min = if is_tall {
+        widest + 2 * font_size
     } else {
-        highest + value * 5 / 2
+        highest + font_size * 5 / 2
     };
     let grid = Grid::of(&arrangement, history);
-    let fits = (count == 1 || pitch >= between.max(badge.width + RIM))
+    let fits = (count == 1 || pitch >= pitch_min.max(badge.width + RIM))
         && grid.places(history).len() == history.moments.len();
     (fits, arrangement)
 }
 
 /// Converts coordinates along and across the lifelines to x and y, or back.
-fn turned(is_down: bool, along: i32, across: i32) -> (i32, i32) {
-    if is_down {
+fn turned(is_vertical: bool, along: i32, across: i32) -> (i32, i32) {
+    if is_vertical {
         (across, along)
     } else {
         (along, across)
@@ -164,8 +168,8 @@ fn turned(is_down: bool, along: i32, across: i32) -> (i32, i32) {
 }
 
 /// Estimates the width of a text, at 0.6em per character.
-fn wide(words: &str, letter: i32) -> i32 {
-    i32::try_from(words.chars().count()).unwrap_or(i32::MAX / 1000) * letter * 3 / 5
+fn wide(text: &str, font_size: i32) -> i32 {
+    i32::try_from(text.chars().count()).unwrap_or(i32::MAX / 1000) * font_size * 3 / 5
 }
 
 /// The values at an event, stacked, with their size.
@@ -176,26 +180,26 @@ struct Values<'a> {
 }
 
 impl Values<'_> {
-    fn of(mark: &Mark, letter: i32) -> Values<'_> {
+    fn of(mark: &Mark, font_size: i32) -> Values<'_> {
         let lines: Vec<&str> = mark.holds.split(BETWEEN).collect();
         let count = i32::try_from(lines.len()).expect("an actor shows few values");
-        let widths = lines.iter().map(|line| wide(line, letter));
+        let widths = lines.iter().map(|line| wide(line, font_size));
         Values {
             width: widths.max().unwrap_or(0),
-            height: letter + (count - 1) * line(letter),
+            height: font_size + (count - 1) * line(font_size),
             lines,
         }
     }
 
     /// Returns the extent along the lifeline.
-    fn along(&self, is_down: bool) -> i32 {
-        if is_down { self.height } else { self.width }
+    fn along(&self, is_vertical: bool) -> i32 {
+        if is_vertical { self.height } else { self.width }
     }
 }
 
 /// Returns the distance between two stacked values.
-fn line(letter: i32) -> i32 {
-    letter * 6 / 5
+fn line(font_size: i32) -> i32 {
+    font_size * 6 / 5
 }
 
 /// The mapping from moments to coordinates along the lifelines.
@@ -216,32 +220,38 @@ struct Grid {
 impl Grid {
     fn of(arrangement: &Arrangement, history: &History) -> Grid {
         let Arrangement {
-            is_tall: is_down,
-            letters,
+            is_tall: is_vertical,
+            letters: font,
             size,
             ..
         } = *arrangement;
-        let letter = letters.value;
+        let font_size = font.value;
         let first = arrangement.at.values().next().expect("a cast has an actor");
-        let (from, _) = turned(is_down, first.x, first.y);
+        let (from, _) = turned(is_vertical, first.x, first.y);
 
         // Marks without a time hold the initial values, which need room before the first event.
-        let begins = history
+        let initial_extents = history
             .marks
             .iter()
             .filter(|mark| mark.at.is_none())
-            .map(|mark| Values::of(mark, letter).along(is_down));
-        let room = (begins.max().unwrap_or(0) + letter) / 2;
+            .map(|mark| Values::of(mark, font_size).along(is_vertical));
+        let initial_space = (initial_extents.max().unwrap_or(0) + font_size) / 2;
 
-        let step = if is_down { letter * 5 / 2 } else { 3 * letter };
-        let last = distances(history, letter, step, is_down).last().copied();
-        let (length, _) = turned(is_down, size.width, size.height);
+        let step = if is_vertical {
+            font_size * 5 / 2
+        } else {
+            3 * font_size
+        };
+        let last = distances(history, font_size, step, is_vertical)
+            .last()
+            .copied();
+        let (length, _) = turned(is_vertical, size.width, size.height);
         Grid {
-            is_down,
+            is_down: is_vertical,
             from,
-            start: from + first.width / 2 + room,
+            start: from + first.width / 2 + initial_space,
             end: length / 2 - RIM,
-            letter,
+            letter: font_size,
             step,
             told: last.map_or(0, |last| last + 2 * step),
         }
@@ -257,66 +267,69 @@ impl Grid {
             return BTreeMap::new();
         };
 
-        let room = end - start;
+        let available = end - start;
         // `begins[i]` is where the axis starts if moment `i` is the first one shown. Only if that
         // is moment 0 are the initial values shown too, which takes another step.
-        let mut begins: Vec<i32> = distances.iter().map(|at| at - step).collect();
+        let mut begins: Vec<i32> = distances.iter().map(|distance| distance - step).collect();
         begins[0] = -step;
         let first = begins
             .iter()
-            .position(|begin| last - begin + step <= room)
+            .position(|begin| last - begin + step <= available)
             .unwrap_or(distances.len() - 1);
 
         let begin = begins[first];
-        let length = self.told.max(STEPS_MIN * step).min(room);
+        let length = self.told.max(STEPS_MIN * step).min(available);
 
-        let mut places = BTreeMap::new();
-        for (nth, (moment, at)) in history
+        let mut positions = BTreeMap::new();
+        for (index, (moment, distance)) in history
             .moments
             .iter()
             .zip(&distances)
             .skip(first)
             .enumerate()
         {
-            let late = step * LATE[(nth + 1) % LATE.len()] / 100;
-            places.insert(*moment, start + (at - begin) * room / length + late);
+            let jitter = step * LATE[(index + 1) % LATE.len()] / 100;
+            positions.insert(
+                *moment,
+                start + (distance - begin) * available / length + jitter,
+            );
         }
-        places
+        positions
     }
 }
 
 /// Returns the offset of each moment when they are packed as tightly as the labels on each lifeline
 /// allow. Events of other actors may lie between two events of one actor.
-fn distances(history: &History, letter: i32, step: i32, is_down: bool) -> Vec<i32> {
+fn distances(history: &History, font_size: i32, step: i32, is_vertical: bool) -> Vec<i32> {
     let mut latest: BTreeMap<Actor, (i32, i32)> = BTreeMap::new();
-    let mut place = -step;
-    let mut places = Vec::new();
+    let mut offset = -step;
+    let mut offsets = Vec::new();
     let moments = history.moments.iter().copied().map(Some);
 
-    for at in std::iter::once(None).chain(moments) {
+    for moment in std::iter::once(None).chain(moments) {
         let here: Vec<(Actor, i32)> = history
             .marks
             .iter()
-            .filter(|mark| mark.at == at && !mark.holds.is_empty())
-            .map(|mark| (mark.actor, Values::of(mark, letter).along(is_down)))
+            .filter(|mark| mark.at == moment && !mark.holds.is_empty())
+            .map(|mark| (mark.actor, Values::of(mark, font_size).along(is_vertical)))
             .collect();
 
-        if at.is_some() {
+        if moment.is_some() {
             // The previous event may be shifted by up to a quarter of a step (`JITTER_PERCENT`).
-            let needs = here.iter().filter_map(|(actor, length)| {
+            let minimums = here.iter().filter_map(|(actor, length)| {
                 let (before, other) = latest.get(actor)?;
-                Some(before + (length + other + letter) / 2 + step / 4)
+                Some(before + (length + other + font_size) / 2 + step / 4)
             });
-            place = needs.fold(place + step, i32::max);
-            places.push(place);
+            offset = minimums.fold(offset + step, i32::max);
+            offsets.push(offset);
         }
 
         for (actor, length) in here {
-            latest.insert(actor, (place, length));
+            latest.insert(actor, (offset, length));
         }
     }
 
-    places
+    offsets
 }
 
 /// Draws the parts of a diagram, and tracks the space that its labels take.
@@ -331,38 +344,39 @@ struct Lines<'a> {
 
 /// Draws the diagram as it is at `history.now`.
 pub fn draw(scene: &Scene, history: &History, looks: &Looks, arrangement: &Arrangement) -> Group {
-    let grid = Grid::of(arrangement, history);
+    let axis = Grid::of(arrangement, history);
     let Grid {
         from,
         start,
         end,
-        letter,
+        letter: font_size,
         step,
-        told,
+        told: story_length,
         ..
-    } = grid;
+    } = axis;
 
     // The player reads these attributes to draw on the same axis.
-    let numbers = [from, start, end, letter, step, told].map(|number| number.to_string());
+    let numbers =
+        [from, start, end, font_size, step, story_length].map(|number| number.to_string());
     let lines: Vec<String> = scene
         .cast
         .actors()
         .map(|actor| {
             let area = &arrangement.at[&actor];
-            turned(grid.is_down, area.x, area.y).1.to_string()
+            turned(axis.is_down, area.x, area.y).1.to_string()
         })
         .collect();
 
     let group = Group::new()
         .set("class", "history")
-        .set("data-down", i32::from(grid.is_down))
+        .set("data-down", i32::from(axis.is_down))
         .set("data-grid", numbers.join(" "))
         .set("data-across", lines.join(" "));
 
-    let seen = parts(scene, history, looks, arrangement)
+    let visible = parts(scene, history, looks, arrangement)
         .into_iter()
         .filter(|part| part.time.contains(&history.now));
-    seen.fold(group, |group, part| group.add(part.shape))
+    visible.fold(group, |group, part| group.add(part.shape))
 }
 
 /// Draws all parts of the diagram in painting order, each with the time when it is visible.
@@ -372,36 +386,36 @@ pub fn parts(
     looks: &Looks,
     arrangement: &Arrangement,
 ) -> Vec<Part> {
-    let grid = Grid::of(arrangement, history);
-    let places = grid.places(history);
-    let mut lines = Lines {
+    let axis = Grid::of(arrangement, history);
+    let positions = axis.places(history);
+    let mut painter = Lines {
         arrangement,
         history,
-        grid,
-        places,
+        grid: axis,
+        places: positions,
         taken: Vec::new(),
     };
 
     let class = |actor: Actor| looks.of_actor(&scene.cast, actor).class;
     let mut parts = Vec::new();
     for actor in scene.cast.actors() {
-        parts.extend(lines.line(actor));
+        parts.extend(painter.line(actor));
     }
 
     // Values claim their space before the labels of messages, but are painted over the arrows.
     let marks: Vec<Part> = history
         .marks
         .iter()
-        .filter_map(|mark| lines.mark(mark, class(mark.actor)))
+        .filter_map(|mark| painter.mark(mark, class(mark.actor)))
         .collect();
 
-    let mut words = Vec::new();
-    for letter in &history.letters {
-        parts.extend(lines.letter(letter, class(letter.from), &mut words));
+    let mut labels = Vec::new();
+    for arrow in &history.letters {
+        parts.extend(painter.letter(arrow, class(arrow.from), &mut labels));
     }
 
     parts.extend(marks);
-    parts.extend(words);
+    parts.extend(labels);
     parts
 }
 
@@ -412,21 +426,22 @@ impl Lines<'_> {
     }
 
     /// Returns the coordinate of a moment on the time axis. Dropped moments are at its start.
-    fn along(&self, at: Option<u32>) -> i32 {
-        at.and_then(|at| self.places.get(&at))
+    fn along(&self, moment: Option<u32>) -> i32 {
+        moment
+            .and_then(|moment| self.places.get(&moment))
             .copied()
             .unwrap_or(self.grid.start)
     }
 
-    fn point(&self, actor: Actor, along: i32) -> Point {
-        let (x, y) = turned(self.grid.is_down, along, self.across(actor));
+    fn point(&self, actor: Actor, coordinate: i32) -> Point {
+        let (x, y) = turned(self.grid.is_down, coordinate, self.across(actor));
         point(x, y)
     }
 
     /// Whether a moment has not been dropped. `None` stands for the initial state.
-    fn has_room(&self, at: Option<u32>) -> bool {
-        match at {
-            Some(at) => self.places.contains_key(&at),
+    fn has_room(&self, moment: Option<u32>) -> bool {
+        match moment {
+            Some(moment) => self.places.contains_key(&moment),
             None => self.places.len() == self.history.moments.len(),
         }
     }
@@ -434,23 +449,25 @@ impl Lines<'_> {
     /// Draws the lifeline of an actor, in one version for each crash or restart so far. It is
     /// dashed while the actor is down, with a cross where it crashes.
     fn line(&self, actor: Actor) -> Vec<Part> {
-        let turns: Vec<(u32, bool)> = self
+        let transitions: Vec<(u32, bool)> = self
             .history
             .turns
             .iter()
             .filter(|(who, ..)| *who == actor)
-            .map(|(_, at, is_up)| (*at, *is_up))
+            .map(|(_, time_ms, is_up)| (*time_ms, *is_up))
             .collect();
 
         let mut parts = Vec::new();
-        for count in 0..=turns.len() {
-            let since = count.checked_sub(1).map_or(0, |last| turns[last].0);
-            let until = turns.get(count).map_or(u32::MAX, |(at, _)| *at);
+        for count in 0..=transitions.len() {
+            let since = count.checked_sub(1).map_or(0, |last| transitions[last].0);
+            let until = transitions
+                .get(count)
+                .map_or(u32::MAX, |(time_ms, _)| *time_ms);
 
             if since < until {
                 parts.push(Part {
                     time: since..until,
-                    shape: self.pieces(actor, &turns[..count]),
+                    shape: self.pieces(actor, &transitions[..count]),
                 });
             }
         }
@@ -459,30 +476,33 @@ impl Lines<'_> {
     }
 
     /// Draws a lifeline after these transitions: times, and whether the actor is up afterwards.
-    fn pieces(&self, actor: Actor, turns: &[(u32, bool)]) -> Group {
+    fn pieces(&self, actor: Actor, transitions: &[(u32, bool)]) -> Group {
         let mut shape = Group::new();
         let mut from = self.grid.from;
         let mut is_up = true;
-        for &(at, after) in turns {
+        for &(time_ms, is_up_after) in transitions {
             // An actor that is down from the start gets no cross.
-            let to = if at == 0 {
+            let to = if time_ms == 0 {
                 self.grid.from
             } else {
-                self.along(Some(at))
+                self.along(Some(time_ms))
             };
             shape = shape.add(self.piece(actor, from..to, is_up));
-            if !after && at > 0 {
+            if !is_up_after && time_ms > 0 {
                 shape = shape.add(cross(self.point(actor, to)));
             }
-            (from, is_up) = (to, after);
+            (from, is_up) = (to, is_up_after);
         }
         shape.add(self.piece(actor, from..self.grid.end, is_up))
     }
 
-    fn piece(&self, actor: Actor, along: Range<i32>, is_up: bool) -> Path {
-        let way = path(self.point(actor, along.start), self.point(actor, along.end));
+    fn piece(&self, actor: Actor, extent: Range<i32>, is_up: bool) -> Path {
+        let data = path(
+            self.point(actor, extent.start),
+            self.point(actor, extent.end),
+        );
         let class = if is_up { "time" } else { "time gone" };
-        Path::new().set("class", class).set("d", way)
+        Path::new().set("class", class).set("d", data)
     }
 
     /// Draws an event, and the values that it has changed on the side with fewer arrows.
@@ -493,7 +513,7 @@ impl Lines<'_> {
         }
 
         // The sign says on which side most of its arrows begin or end.
-        let mut aside = 0;
+        let mut arrow_balance = 0;
 
         for letter in self.history.letters.iter().filter(|_| at.is_some()) {
             let other = match (letter.from == *actor, letter.to == *actor) {
@@ -501,10 +521,10 @@ impl Lines<'_> {
                 (false, true) if letter.arrives == *at => letter.from,
                 _ => *actor,
             };
-            aside += (self.across(other) - self.across(*actor)).signum();
+            arrow_balance += (self.across(other) - self.across(*actor)).signum();
         }
 
-        let side = if aside < 0 { 1 } else { -1 };
+        let side = if arrow_balance < 0 { 1 } else { -1 };
 
         let Point { x, y } = self.point(*actor, self.along(*at));
         let mut shape = Group::new().set("class", class);
@@ -527,17 +547,18 @@ impl Lines<'_> {
             height,
         } = Values::of(mark, letter);
 
-        let place = if self.grid.is_down {
+        let centre = if self.grid.is_down {
             point(x + side * (width / 2 + letter * 3 / 4), y)
         } else {
             point(x, y + side * (height + letter) / 2)
         };
 
-        self.taken.push(Area::around(place, Size { width, height }));
-        let top = place.y - (height - letter) / 2;
+        self.taken
+            .push(Area::around(centre, Size { width, height }));
+        let top = centre.y - (height - letter) / 2;
 
-        for (nth, value) in (0..).zip(lines) {
-            shape = shape.add(text(value, point(place.x, top + nth * line(letter))));
+        for (index, value) in (0..).zip(lines) {
+            shape = shape.add(text(value, point(centre.x, top + index * line(letter))));
         }
 
         Some(Part {
@@ -548,7 +569,7 @@ impl Lines<'_> {
 
     /// Draws the arrow of a message, which reaches only as far as its label while the message is in
     /// flight. The label is added to `labels`, to be painted last.
-    fn letter(&mut self, letter: &Letter, class: &str, words: &mut Vec<Part>) -> Vec<Part> {
+    fn letter(&mut self, arrow: &Letter, class: &str, labels: &mut Vec<Part>) -> Vec<Part> {
         let Letter {
             from,
             to,
@@ -556,7 +577,7 @@ impl Lines<'_> {
             arrives,
             is_lost,
             ..
-        } = letter;
+        } = arrow;
         if arrives.is_some() && !self.has_room(*arrives) {
             return Vec::new();
         }
@@ -572,63 +593,68 @@ impl Lines<'_> {
 
         let start = self.point(*from, self.along(*left));
         let end = self.point(*to, along);
-        let middle = self.free(&letter.words, start, end);
+        let middle = self.free(&arrow.words, start, end);
 
         let (left, arrives) = (left.unwrap_or(0), arrives.unwrap_or(u32::MAX));
         let group = || Group::new().set("class", class);
-        words.push(Part {
+        labels.push(Part {
             time: left..u32::MAX,
-            shape: group().add(text(&letter.words, middle)),
+            shape: group().add(text(&arrow.words, middle)),
         });
 
-        let way = Path::new()
+        let stroke = Path::new()
             .set("class", "sent")
             .set("d", path(start, middle));
-        let mut all = vec![Part {
+        let mut shapes = vec![Part {
             time: left..arrives,
-            shape: group().add(way),
+            shape: group().add(stroke),
         }];
 
         if arrives < u32::MAX {
-            let way = Path::new().set("d", path(start, end));
+            let stroke = Path::new().set("d", path(start, end));
             let shape = if *is_lost {
-                group().add(way.set("class", "sent lost")).add(cross(end))
+                group()
+                    .add(stroke.set("class", "sent lost"))
+                    .add(cross(end))
             } else {
-                group().add(way.set("class", "sent")).add(head(start, end))
+                group()
+                    .add(stroke.set("class", "sent"))
+                    .add(head(start, end))
             };
-            all.push(Part {
+            shapes.push(Part {
                 time: arrives..u32::MAX,
                 shape,
             });
         }
-        all
+        shapes
     }
 
     /// Finds the first position on an arrow where its label covers no other, and reserves it.
-    fn free(&mut self, words: &str, start: Point, end: Point) -> Point {
+    fn free(&mut self, label: &str, start: Point, end: Point) -> Point {
         let size = Size {
-            width: wide(words, self.grid.letter),
+            width: wide(label, self.grid.letter),
             height: self.grid.letter,
         };
-        let place = |part: i32| {
-            let x = start.x + (end.x - start.x) * part / 100;
-            let y = start.y + (end.y - start.y) * part / 100;
+        let rect = |percent: i32| {
+            let x = start.x + (end.x - start.x) * percent / 100;
+            let y = start.y + (end.y - start.y) * percent / 100;
             Area::around(point(x, y), size)
         };
 
-        let air = size.height / AIR;
-        let mut places = PARTS.into_iter().map(place);
-        let free = places.find(|place| !self.taken.iter().any(|other| place.meets(*other, air)));
-        let place = free.unwrap_or_else(|| place(PARTS[0]));
-        self.taken.push(place);
-        place.centre()
+        let margin = size.height / AIR;
+        let mut candidates = PARTS.into_iter().map(rect);
+        let free =
+            candidates.find(|rect| !self.taken.iter().any(|other| rect.meets(*other, margin)));
+        let rect = free.unwrap_or_else(|| rect(PARTS[0]));
+        self.taken.push(rect);
+        rect.centre()
     }
 }
 
-fn text(words: &str, at: Point) -> Text {
-    Text::new(words)
-        .set("x", at.x)
-        .set("y", at.y)
+fn text(content: &str, centre: Point) -> Text {
+    Text::new(content)
+        .set("x", centre.x)
+        .set("y", centre.y)
         .set("dy", ".35em")
 }
 
@@ -636,10 +662,10 @@ fn path(from: Point, to: Point) -> String {
     format!("M{} {}L{} {}", from.x, from.y, to.x, to.y)
 }
 
-fn cross(at: Point) -> Path {
-    let (left, top, arm) = (at.x - ARM, at.y - ARM, 2 * ARM);
-    let way = format!("M{left} {top}l{arm} {arm}m0 -{arm}l-{arm} {arm}");
-    Path::new().set("class", "cross").set("d", way)
+fn cross(centre: Point) -> Path {
+    let (left, top, arm) = (centre.x - ARM, centre.y - ARM, 2 * ARM);
+    let data = format!("M{left} {top}l{arm} {arm}m0 -{arm}l-{arm} {arm}");
+    Path::new().set("class", "cross").set("d", data)
 }
 
 /// Draws the head of an arrow, with its tip at the edge of the event's dot.
@@ -649,18 +675,18 @@ fn head(start: Point, end: Point) -> Path {
     let (x, y) = (x / length, y / length);
 
     // Halves are rounded up, as in the player. `f64::round` rounds them away from zero.
-    let round = |place: f64| (place + 0.5).floor() as i32;
+    let round = |coordinate: f64| (coordinate + 0.5).floor() as i32;
     let corner = |back: f64, aside: f64| {
         let across = round(f64::from(end.x) - x * back + -y * aside);
         let down = round(f64::from(end.y) - y * back + x * aside);
         format!("{across} {down}")
     };
 
-    let (long, wide) = HEAD;
+    let (head_length, half_width) = HEAD;
     let tip = f64::from(DOT);
     let a = corner(tip, 0.0);
-    let b = corner(tip + long, wide);
-    let c = corner(tip + long, -wide);
+    let b = corner(tip + head_length, half_width);
+    let c = corner(tip + head_length, -half_width);
 
     Path::new()
         .set("class", "head")

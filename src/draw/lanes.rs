@@ -69,9 +69,9 @@ pub struct Piece {
 /// the others refer to it by `id`, which must be unique in the document.
 pub fn on_paper(play: &Play, looks: &Looks, story: &[Moment], id: &str) -> Vec<Piece> {
     let lanes = Lanes::of(play, looks, story, WIDTH_PAPER);
-    let mut pieces: Vec<Piece> = Vec::new();
+    let mut slices: Vec<Piece> = Vec::new();
     let mut top = 0;
-    let mut told = 0;
+    let mut first_sentence = 0;
     while top < lanes.end {
         // Cut between two moments, after the last one that fits.
         let last = lanes
@@ -83,26 +83,26 @@ pub fn on_paper(play: &Play, looks: &Looks, story: &[Moment], id: &str) -> Vec<P
             _ => lanes.end,
         };
 
-        let count = story[told..]
+        let count = story[first_sentence..]
             .iter()
             .take_while(|moment| lanes.y[&moment.at] < bottom)
             .count();
 
         let svg = lanes.svg(top..bottom);
-        let svg = if pieces.is_empty() {
+        let svg = if slices.is_empty() {
             // Styles apply inside a `<use>` only through classes on the copied element itself.
             svg.add(lanes.all(story).set("id", id).set("class", "lanes"))
         } else {
             svg.add(Use::new().set("href", format!("#{id}")))
         };
         let svg = lanes.names(looks) + &in_html(svg.into(), looks);
-        pieces.push(Piece {
+        slices.push(Piece {
             svg,
-            told: told..told + count,
+            told: first_sentence..first_sentence + count,
         });
-        (top, told) = (bottom, told + count);
+        (top, first_sentence) = (bottom, first_sentence + count);
     }
-    pieces
+    slices
 }
 
 /// The layout of a space-time diagram.
@@ -141,27 +141,27 @@ impl<'a> Lanes<'a> {
         };
         lanes.say();
 
-        let told: BTreeSet<u32> = story.iter().map(|moment| moment.at).collect();
+        let numbered: BTreeSet<u32> = story.iter().map(|moment| moment.at).collect();
 
-        let mut at = 0;
-        let mut before = 0;
+        let mut y = 0;
+        let mut previous = 0;
         for moment in lanes.moments() {
             let labels = lanes.labels.get(&moment).into_iter().flatten();
             let lines = labels.map(|label| label.line + 1).max();
             let lines = lines.map_or(0, |lines| lines * LINE + 4);
 
-            let row = if told.contains(&moment) {
+            let row = if numbered.contains(&moment) {
                 ROW_TOLD
             } else {
                 ROW
             };
 
-            let time = i32::try_from(moment - before).unwrap_or(i32::MAX) / MS;
-            at += (row + lines).max(time.min(ROW_MAX));
-            lanes.y.insert(moment, at);
-            before = moment;
+            let time = i32::try_from(moment - previous).unwrap_or(i32::MAX) / MS;
+            y += (row + lines).max(time.min(ROW_MAX));
+            lanes.y.insert(moment, y);
+            previous = moment;
         }
-        lanes.end = at + ROW_TOLD;
+        lanes.end = y + ROW_TOLD;
         lanes
     }
 
@@ -183,15 +183,15 @@ impl<'a> Lanes<'a> {
         let mut labels: BTreeMap<u32, Vec<Label>> = BTreeMap::new();
         for (envelope, _) in self.flown() {
             let (left, _) = self.run.flights[&envelope.id];
-            let words = message(&self.play.program, &self.play.cluster, envelope);
+            let text = message(&self.play.program, &self.play.cluster, envelope);
             let here = labels.entry(left).or_default();
 
-            let is_same = |one: &Label| one.from == envelope.from && one.words == words;
+            let is_same = |other: &Label| other.from == envelope.from && other.words == text;
             if here.iter().any(is_same) {
                 continue;
             }
 
-            let width = width(&words);
+            let width = width(&text);
             let from = self.x(envelope.from);
             let is_to_left = self.x(envelope.to) < from;
             let beside = if is_to_left {
@@ -203,18 +203,18 @@ impl<'a> Lanes<'a> {
             let left = beside.min(self.width - width).max(0);
 
             // The lowest line on which it overlaps no other label.
-            let near = here.iter().filter(|one| {
-                let right = one.left + self::width(&one.words);
-                one.left < left + width + LETTER && left < right + LETTER
+            let near = here.iter().filter(|other| {
+                let right = other.left + self::width(&other.words);
+                other.left < left + width + LETTER && left < right + LETTER
             });
-            let taken: BTreeSet<i32> = near.map(|one| one.line).collect();
+            let taken: BTreeSet<i32> = near.map(|other| other.line).collect();
             let line = (0..)
                 .find(|line| !taken.contains(line))
                 .expect("one of all is free");
 
             here.push(Label {
                 from: envelope.from,
-                words,
+                words: text,
                 left,
                 line,
             });
@@ -262,12 +262,12 @@ impl<'a> Lanes<'a> {
 
     /// Draws everything except the names.
     fn all(&self, story: &[Moment]) -> Group {
-        let mut all = Group::new();
+        let mut body = Group::new();
         for actor in self.play.cluster.actors() {
-            all = all.add(self.lane(actor));
+            body = body.add(self.lane(actor));
         }
         for group in self.messages() {
-            all = all.add(group);
+            body = body.add(group);
         }
 
         for (moment, labels) in &self.labels {
@@ -276,14 +276,14 @@ impl<'a> Lanes<'a> {
             } in labels
             {
                 let y = self.y[moment] - ABOVE - line * LINE;
-                all = all.add(Text::new(words.as_str()).set("x", *left).set("y", y));
+                body = body.add(Text::new(words.as_str()).set("x", *left).set("y", y));
             }
         }
 
         for (number, moment) in (1..).zip(story) {
             let x = self.x(moment.actor);
             let y = self.y[&moment.at] + 5;
-            all = all.add(mark(format!("{number}"), x, y));
+            body = body.add(mark(format!("{number}"), x, y));
         }
 
         if let Some(verdict) = &self.play.story.verdict {
@@ -291,18 +291,18 @@ impl<'a> Lanes<'a> {
             let sign = if verdict.is_goal { "●" } else { "✕" };
             let mut end = Group::new().set("data-end", sign).set("stroke", UNSTYLED);
             let last = Some((sign, events[verdict.event].at));
-            let repeats = verdict.repeats_from.map(|nth| ("↻", events[nth].at));
+            let repeats = verdict.repeats_from.map(|index| ("↻", events[index].at));
 
-            for (sign, at) in [last, repeats].into_iter().flatten() {
-                let y = self.y[&at];
+            for (sign, moment_ms) in [last, repeats].into_iter().flatten() {
+                let y = self.y[&moment_ms];
                 end = end
                     .add(Path::new().set("d", format!("M0 {y}H{}", self.width)))
                     .add(Text::new(sign).set("x", 2).set("y", y - 4));
             }
-            all = all.add(end);
+            body = body.add(end);
         }
 
-        all
+        body
     }
 
     /// Draws a lane, dashed while its actor is down or isolated, with a cross where it crashes.
@@ -310,14 +310,14 @@ impl<'a> Lanes<'a> {
         let x = self.x(actor);
         let opening = &self.play.opening.actors[actor];
         let mut lane = String::new();
-        let mut gone = String::new();
-        let mut cut = String::new();
+        let mut down = String::new();
+        let mut isolated = String::new();
         let mut crosses = String::new();
 
         // The y coordinates at which the actor last crashed or restarted, and became isolated.
         let mut from = 0;
         let mut alive = opening.alive;
-        let mut since = opening.is_cut_off().then_some(0);
+        let mut isolated_since = opening.is_cut_off().then_some(0);
 
         for event in self.play.story.events() {
             let Step::Actor(fault, who) = event.step else {
@@ -330,7 +330,7 @@ impl<'a> Lanes<'a> {
             let y = self.y[&event.at];
             match fault {
                 Fault::Kill | Fault::Restart => {
-                    let path = if alive { &mut lane } else { &mut gone };
+                    let path = if alive { &mut lane } else { &mut down };
                     path.push_str(&format!("M{x} {from}V{y}"));
                     if fault == Fault::Kill && alive && y < self.end {
                         crosses.push_str(&cross(x, y));
@@ -338,27 +338,27 @@ impl<'a> Lanes<'a> {
                     (from, alive) = (y, fault == Fault::Restart);
                 }
                 Fault::Isolate | Fault::Split => {
-                    since.get_or_insert(y);
+                    isolated_since.get_or_insert(y);
                 }
                 Fault::Heal => {
-                    let since = since.take().unwrap_or(y);
-                    cut.push_str(&format!("M{x} {since}V{y}"));
+                    let isolated_since = isolated_since.take().unwrap_or(y);
+                    isolated.push_str(&format!("M{x} {isolated_since}V{y}"));
                 }
                 _ => {}
             }
         }
 
-        let path = if alive { &mut lane } else { &mut gone };
+        let path = if alive { &mut lane } else { &mut down };
         path.push_str(&format!("M{x} {from}V{}", self.end));
-        if let Some(since) = since {
-            cut.push_str(&format!("M{x} {since}V{}", self.end));
+        if let Some(isolated_since) = isolated_since {
+            isolated.push_str(&format!("M{x} {isolated_since}V{}", self.end));
         }
 
         let mut group = Group::new().set("stroke", UNSTYLED);
         for (class, path) in [
             ("lane", lane),
-            ("gone", gone),
-            ("cut", cut),
+            ("gone", down),
+            ("cut", isolated),
             ("cross", crosses),
         ] {
             if !path.is_empty() {
@@ -373,7 +373,7 @@ impl<'a> Lanes<'a> {
     fn messages(&self) -> Vec<Group> {
         let mut groups: BTreeMap<(&str, bool), Group> = BTreeMap::new();
         for (envelope, lost_at) in self.flown() {
-            let (left, arrives) = self.run.flights[&envelope.id];
+            let (sent_ms, arrives) = self.run.flights[&envelope.id];
 
             let is_lost = lost_at.is_some();
             let arrives = lost_at.unwrap_or(arrives);
@@ -381,7 +381,7 @@ impl<'a> Lanes<'a> {
 
             let x = self.x(envelope.from);
             let to = self.x(envelope.to);
-            let line = Path::new().set("d", format!("M{x} {}L{to} {end}", self.y[&left]));
+            let line = Path::new().set("d", format!("M{x} {}L{to} {end}", self.y[&sent_ms]));
 
             let class = self.class(envelope.from);
             let group = groups.entry((class, is_lost)).or_insert_with(|| {
@@ -401,23 +401,23 @@ impl<'a> Lanes<'a> {
     /// Returns every message that is sent during the story, with the time at which it was lost, if
     /// that happens during the story too.
     fn flown(&self) -> Vec<(&'a Envelope, Option<u32>)> {
-        let shown = self.play.story.events();
-        let sent: BTreeSet<EnvelopeId> = shown
+        let story_events = self.play.story.events();
+        let sent: BTreeSet<EnvelopeId> = story_events
             .iter()
             .flat_map(|event| &event.happened.sent)
             .copied()
             .collect();
 
-        let mut all: Vec<(&Envelope, Option<u32>)> = Vec::new();
+        let mut messages: Vec<(&Envelope, Option<u32>)> = Vec::new();
 
-        for (nth, event) in self.run.events.iter().enumerate() {
+        for (index, event) in self.run.events.iter().enumerate() {
             let ends = matches!(event.step, Step::Deliver(_) | Step::Message(Fault::Drop, _));
             if let Some(envelope) = event.happened.envelope.as_ref()
                 && ends
                 && sent.contains(&envelope.id)
             {
-                let is_lost = nth < shown.len() && event.happened.lost;
-                all.push((envelope, is_lost.then_some(event.at)));
+                let is_lost = index < story_events.len() && event.happened.lost;
+                messages.push((envelope, is_lost.then_some(event.at)));
             }
         }
 
@@ -428,21 +428,18 @@ impl<'a> Lanes<'a> {
             .flying
             .iter()
             .filter(|envelope| sent.contains(&envelope.id));
-        all.extend(flying.map(|envelope| (envelope, None)));
-        all.sort_by_key(|(envelope, _)| envelope.id);
-        all
+        messages.extend(flying.map(|envelope| (envelope, None)));
+        messages.sort_by_key(|(envelope, _)| envelope.id);
+        messages
     }
 }
 
-fn width(words: &str) -> i32 {
-    LETTER * i32::try_from(words.chars().count()).unwrap_or(i32::MAX / 2 / LETTER)
+fn width(text: &str) -> i32 {
+    LETTER * i32::try_from(text.chars().count()).unwrap_or(i32::MAX / 2 / LETTER)
 }
 
-fn mark(words: String, x: i32, y: i32) -> Text {
-    Text::new(words)
-        .set("x", x)
-        .set("y", y)
-        .set("class", "mark")
+fn mark(text: String, x: i32, y: i32) -> Text {
+    Text::new(text).set("x", x).set("y", y).set("class", "mark")
 }
 
 fn cross(x: i32, y: i32) -> String {

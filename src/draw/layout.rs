@@ -83,14 +83,14 @@ impl Choice {
     /// Returns the fields that determine how much space cards need. The height is not among them.
     fn apart_from_height(&self) -> (i32, usize, i32, bool, usize) {
         let Choice {
-            letters,
+            letters: font,
             lines,
             travel,
             are_around,
             seating,
             ..
         } = *self;
-        (letters.value, lines, travel, are_around, seating)
+        (font.value, lines, travel, are_around, seating)
     }
 }
 
@@ -107,15 +107,15 @@ struct Needs {
 
 impl Needs {
     /// Whether `cards`, the combination at `index`, fit into the picture without detours.
-    fn fit(&self, layout: &Layout<'_>, choice: &Choice, nth: usize, cards: &Cards) -> bool {
-        let (along, across) = layout.turned(layout.size(choice));
+    fn fit(&self, layout: &Layout<'_>, choice: &Choice, index: usize, cards: &Cards) -> bool {
+        let (main, cross) = layout.turned(layout.size(choice));
         // If the smallest cards are too large together, there is no need to measure all others.
-        if self.least > along {
+        if self.least > main {
             return false;
         }
         let needed = || layout.needed(choice, cards, &self.ways);
-        let (long, wide) = *self.of_forms[nth].get_or_init(needed);
-        long <= along && wide <= across
+        let (needed_main, needed_cross) = *self.of_forms[index].get_or_init(needed);
+        needed_main <= main && needed_cross <= cross
     }
 }
 
@@ -129,9 +129,9 @@ struct Seating {
 impl Seating {
     fn of(columns: Vec<Vec<usize>>) -> Seating {
         let mut column_of = vec![0; columns.iter().map(Vec::len).sum()];
-        for (nth, column) in columns.iter().enumerate() {
+        for (index, column) in columns.iter().enumerate() {
             for role in column {
-                column_of[*role] = nth;
+                column_of[*role] = index;
             }
         }
         Seating { columns, column_of }
@@ -145,10 +145,14 @@ static KNOWN: Mutex<BTreeMap<String, Arc<OnceLock<Arrangement>>>> = Mutex::new(B
 const KNOWN_MAX: usize = 1_000;
 
 /// Returns the cached arrangement of a scene, or computes it with `compute`.
-fn remembered(scene: &Scene, room: Room, arranged: fn(&Scene, Room) -> Arrangement) -> Arrangement {
+fn remembered(
+    scene: &Scene,
+    viewport: Room,
+    compute: fn(&Scene, Room) -> Arrangement,
+) -> Arrangement {
     let Layout {
         contents, names, ..
-    } = Layout::new(scene, room);
+    } = Layout::new(scene, viewport);
     let sent = (
         &scene.connections,
         &scene.widest_messages,
@@ -157,7 +161,7 @@ fn remembered(scene: &Scene, room: Room, arranged: fn(&Scene, Room) -> Arrangeme
 
     let cluster = scene.cluster.as_ref();
     let cluster = cluster.map(|cluster| (&cluster.title, &cluster.roles));
-    let own = (
+    let inputs = (
         contents,
         names,
         &scene.cast.roles,
@@ -166,17 +170,17 @@ fn remembered(scene: &Scene, room: Room, arranged: fn(&Scene, Room) -> Arrangeme
         cluster,
     );
 
-    let key = format!("{} {} {own:?}", room.width, room.height);
+    let key = format!("{} {} {inputs:?}", viewport.width, viewport.height);
 
-    let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
-    if known.len() == KNOWN_MAX {
-        known.clear();
+    let mut cache = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+    if cache.len() == KNOWN_MAX {
+        cache.clear();
     }
-    let arrangement = Arc::clone(known.entry(key).or_default());
-    drop(known);
+    let arrangement = Arc::clone(cache.entry(key).or_default());
+    drop(cache);
 
     // The lock is released, so only threads that need this same arrangement wait for it.
-    arrangement.get_or_init(|| arranged(scene, room)).clone()
+    arrangement.get_or_init(|| compute(scene, viewport)).clone()
 }
 
 /// Arranges a scene for a portrait window: in rows, or in columns if that is cheaper.
@@ -189,43 +193,46 @@ pub fn arrange_on_phone(scene: &Scene) -> Arrangement {
 
 /// Arranges a scene for a landscape viewport: in columns, or in a single row if there is only one
 /// role and it has no connections or at most two actors.
-pub fn arrange(scene: &Scene, room: Room) -> Arrangement {
+pub fn arrange(scene: &Scene, viewport: Room) -> Arrangement {
     if let Some(history) = &scene.history {
-        return history::arrange(scene, history, room);
+        return history::arrange(scene, history, viewport);
     }
-    remembered(scene, room, in_columns)
+    remembered(scene, viewport, in_columns)
 }
 
-fn in_rows(scene: &Scene, room: Room) -> Arrangement {
+fn in_rows(scene: &Scene, viewport: Room) -> Arrangement {
     let columns = Room {
         is_tall: false,
-        ..room
+        ..viewport
     };
-    cheapest(scene, &[room, columns])
+    cheapest(scene, &[viewport, columns])
 }
 
-fn in_columns(scene: &Scene, room: Room) -> Arrangement {
+fn in_columns(scene: &Scene, viewport: Room) -> Arrangement {
     let [(_, count)] = scene.cast.roles[..] else {
-        return cheapest(scene, &[room]);
+        return cheapest(scene, &[viewport]);
     };
-    if room.is_tall || (count > 2 && !scene.connections.is_empty()) {
-        return cheapest(scene, &[room]);
+    if viewport.is_tall || (count > 2 && !scene.connections.is_empty()) {
+        return cheapest(scene, &[viewport]);
     }
 
     let row = Room {
         is_tall: true,
-        ..room
+        ..viewport
     };
-    cheapest(scene, &[row, room])
+    cheapest(scene, &[row, viewport])
 }
 
 /// Returns the cheapest arrangement in any of these viewports; ties go to the earlier one. If
 /// nothing fits, the picture overflows the first.
-fn cheapest(scene: &Scene, rooms: &[Room]) -> Arrangement {
-    let best = rooms
+fn cheapest(scene: &Scene, viewports: &[Room]) -> Arrangement {
+    let best = viewports
         .iter()
-        .fold(None, |best, room| place(scene, *room, best));
-    best.map_or_else(|| Layout::new(scene, rooms[0]).overflow(), |(_, best)| best)
+        .fold(None, |best, viewport| place(scene, *viewport, best));
+    best.map_or_else(
+        || Layout::new(scene, viewports[0]).overflow(),
+        |(_, best)| best,
+    )
 }
 
 /// An arrangement with its cost.
@@ -233,43 +240,49 @@ type Priced = (i32, Arrangement);
 
 /// Searches for an arrangement that fits into `viewport` and is cheaper than `best`. Returns `best`
 /// if there is none.
-fn place(scene: &Scene, room: Room, mut best: Option<Priced>) -> Option<Priced> {
-    let layout = Layout::new(scene, room);
-    let (mut forms, mut needs) = (FxHashMap::default(), FxHashMap::default());
+fn place(scene: &Scene, viewport: Room, mut best: Option<Priced>) -> Option<Priced> {
+    let layout = Layout::new(scene, viewport);
+    let (mut combinations, mut needs) = (FxHashMap::default(), FxHashMap::default());
 
     for plan in layout.plans() {
         // From small fonts to large ones: if the smallest that would be cheaper do not fit, larger
         // ones hardly ever do.
         let mut failures = 0;
-        for &(value, row, small) in room.letters.iter().rev() {
-            let price = plan.price + small + layout.hidden(plan.height, value);
-            let is_cheaper = |price: i32| best.as_ref().is_none_or(|(least, _)| price < *least);
-            if !is_cheaper(price) {
+        for &(value, row, font_cost) in viewport.letters.iter().rev() {
+            let cost = plan.price + font_cost + layout.hidden(plan.height, value);
+            let is_cheaper =
+                |cost: i32| best.as_ref().is_none_or(|(best_cost, _)| cost < *best_cost);
+            if !is_cheaper(cost) {
                 continue;
             }
 
-            let letters = Letters {
+            let font = Letters {
                 value,
                 row: value * row / 100,
             };
-            let choice = Choice { letters, ..plan };
+            let choice = Choice {
+                letters: font,
+                ..plan
+            };
 
-            let forms = &*forms.entry(value).or_insert_with(|| layout.forms(letters));
+            let combinations = &*combinations
+                .entry(value)
+                .or_insert_with(|| layout.forms(font));
             let needs = needs
                 .entry(choice.apart_from_height())
-                .or_insert_with(|| layout.needs(&choice, forms));
+                .or_insert_with(|| layout.needs(&choice, combinations));
 
-            let mut cheaper = forms
+            let mut cheaper = combinations
                 .iter()
                 .enumerate()
-                .take_while(|(_, (more, _))| is_cheaper(price + more));
-            let found = cheaper.find_map(|(nth, (more, cards))| {
-                if !needs.fit(&layout, &choice, nth, cards) {
+                .take_while(|(_, (cards_cost, _))| is_cheaper(cost + cards_cost));
+            let found = cheaper.find_map(|(index, (cards_cost, cards))| {
+                if !needs.fit(&layout, &choice, index, cards) {
                     return None;
                 }
-                let (lane, arrangement) = layout.place(&choice, cards)?;
-                let price = price + more + lane;
-                is_cheaper(price).then_some((price, arrangement))
+                let (detour_cost, arrangement) = layout.place(&choice, cards)?;
+                let cost = cost + cards_cost + detour_cost;
+                is_cheaper(cost).then_some((cost, arrangement))
             });
 
             failures = if found.is_some() { 0 } else { failures + 1 };
@@ -385,7 +398,7 @@ impl Shape {
 }
 
 impl<'a> Layout<'a> {
-    fn new(scene: &'a Scene, room: Room) -> Layout<'a> {
+    fn new(scene: &'a Scene, viewport: Room) -> Layout<'a> {
         let roles = &scene.cast.roles;
 
         let mut lines: BTreeMap<Pair, i32> = BTreeMap::new();
@@ -397,18 +410,18 @@ impl<'a> Layout<'a> {
 
         let peers = pairs.iter().filter(|(one, other)| one == other);
         let tracks = peers.map(|(role, _)| {
-            let tracks = connection::tracks(scene, *role, room.is_tall);
+            let tracks = connection::tracks(scene, *role, viewport.is_tall);
             (*role, tracks)
         });
 
-        let contents = (0..roles.len()).map(|role| Contents::of(scene, role, room.is_tall));
+        let contents = (0..roles.len()).map(|role| Contents::of(scene, role, viewport.is_tall));
         let names = roles
             .iter()
             .map(|(name, count)| describe::role_name(scene, name, *count));
 
         let mut layout = Layout {
             scene,
-            room,
+            room: viewport,
             contents: contents.collect(),
             counts: roles.iter().map(|(_, count)| i32::from(*count)).collect(),
             tracks: tracks.collect(),
@@ -432,8 +445,8 @@ impl<'a> Layout<'a> {
         let last = self.counts.len() - 1;
         let alone: Vec<Vec<usize>> = (0..=last).map(|role| vec![role]).collect();
         let mut all = vec![Seating::of(alone.clone())];
-        let says = self.scene.says.keys().any(|actor| actor.role == last);
-        if last < 2 || says || self.is_peer(last) || self.scene.cluster.is_some() {
+        let has_bubble = self.scene.says.keys().any(|actor| actor.role == last);
+        if last < 2 || has_bubble || self.is_peer(last) || self.scene.cluster.is_some() {
             return all;
         }
 
@@ -463,7 +476,7 @@ impl<'a> Layout<'a> {
     /// Returns all combinations of choices, cheapest first. Their font is still a placeholder.
     fn plans(&self) -> Vec<Choice> {
         let has_peers = (0..self.counts.len()).any(|role| self.is_peer(role));
-        let around = if has_peers {
+        let peer_options = if has_peers {
             &[(true, 0), (false, RAIL)][..]
         } else {
             &[(true, 0)][..]
@@ -476,30 +489,36 @@ impl<'a> Layout<'a> {
         let play = self.scene.play.as_ref();
         let is_network = play.is_some_and(|play| play.drive.is_network());
         let mut plans = Vec::new();
-        for (lines, crowded) in LINES {
+        for (lines, lines_cost) in LINES {
             // Between rows, there is no room for a second line.
             if is_tall && lines > 1 {
                 continue;
             }
             let is_dot = lines == 0;
-            let crowded = if is_dot && is_network {
-                5 * crowded
+            let lines_cost = if is_dot && is_network {
+                5 * lines_cost
             } else {
-                crowded
+                lines_cost
             };
 
-            for (travel, short) in travels {
-                for &(are_around, rail) in around {
-                    for seating in 0..self.seatings.len() {
-                        let shared = if seating > 0 { SHARED } else { 0 };
-                        plans.extend(self.room.heights.iter().map(|&(height, high)| Choice {
-                            price: crowded + short + rail + shared + high,
-                            letters: Letters { value: 0, row: 0 },
-                            height: self.room.height * height / 100,
-                            lines,
-                            travel,
-                            are_around,
-                            seating,
+            for (travel, travel_cost) in travels {
+                for &(peers_on_ellipse, rail_cost) in peer_options {
+                    for assignment_index in 0..self.seatings.len() {
+                        let sharing_cost = if assignment_index > 0 { SHARED } else { 0 };
+                        plans.extend(self.room.heights.iter().map(|&(height, height_cost)| {
+                            Choice {
+                                price: lines_cost
+                                    + travel_cost
+                                    + rail_cost
+                                    + sharing_cost
+                                    + height_cost,
+                                letters: Letters { value: 0, row: 0 },
+                                height: self.room.height * height / 100,
+                                lines,
+                                travel,
+                                are_around: peers_on_ellipse,
+                                seating: assignment_index,
+                            }
                         }));
                     }
                 }
@@ -512,37 +531,42 @@ impl<'a> Layout<'a> {
 
     /// Returns the cost of a picture that needs scrolling even when it is scaled down to the
     /// smallest legible text: 1 for every two hidden pixels.
-    fn hidden(&self, height: i32, value: i32) -> i32 {
-        let letters = Letters { value, row: 0 };
-        let least = height * LETTERS_MIN / letters.name();
-        self.room.seen.map_or(0, |seen| (least - seen).max(0) / 2)
+    fn hidden(&self, height: i32, font_size: i32) -> i32 {
+        let font = Letters {
+            value: font_size,
+            row: 0,
+        };
+        let height_min = height * LETTERS_MIN / font.name();
+        self.room
+            .seen
+            .map_or(0, |visible| (height_min - visible).max(0) / 2)
     }
 
     /// Returns the cheapest combinations of cards, one card per role, sorted by cost.
-    fn forms(&self, letters: Letters) -> Vec<(i32, Cards)> {
+    fn forms(&self, font: Letters) -> Vec<(i32, Cards)> {
         let mut all: Vec<(i32, Vec<Form>)> = vec![(0, Vec::new())];
         for role in 0..self.contents.len() {
-            let useful = self.useful_forms(role, letters);
-            let mut longer = Vec::new();
-            for (price, forms) in &all {
-                for (form, more) in &useful {
+            let useful = self.useful_forms(role, font);
+            let mut extended = Vec::new();
+            for (cost, forms) in &all {
+                for (form, form_cost) in &useful {
                     // Mixed forms look untidy, so each further form costs extra.
                     let is_new = !forms.is_empty() && !forms.contains(form);
-                    let price = price + more + if is_new { 4 } else { 0 };
-                    longer.push((price, [&forms[..], &[*form]].concat()));
+                    let cost = cost + form_cost + if is_new { 4 } else { 0 };
+                    extended.push((cost, [&forms[..], &[*form]].concat()));
                 }
             }
             // A beam search, because the number of combinations is exponential in that of roles.
-            longer.sort();
-            longer.truncate(64);
-            all = longer;
+            extended.sort();
+            extended.truncate(64);
+            all = extended;
         }
 
         all.into_iter()
-            .map(|(price, forms)| {
+            .map(|(cost, forms)| {
                 let forms = forms.into_iter().enumerate();
-                let cards = forms.map(|(role, form)| self.card(role, form, letters));
-                (price, cards.collect())
+                let cards = forms.map(|(role, form)| self.card(role, form, font));
+                (cost, cards.collect())
             })
             .collect()
     }
@@ -550,42 +574,42 @@ impl<'a> Layout<'a> {
     /// Returns the forms worth trying for the cards of a role, with their costs. A form is left out
     /// if the actors do not all fit on the cross axis, or if another form is both smaller and
     /// cheaper. If no form fits, the shortest one is kept, for a picture that overflows.
-    fn useful_forms(&self, role: usize, letters: Letters) -> Vec<(Form, i32)> {
-        let (_, across) = self.turned(self.room.size());
+    fn useful_forms(&self, role: usize, font: Letters) -> Vec<(Form, i32)> {
+        let (_, cross) = self.turned(self.room.size());
         let count = self.counts[role];
-        let is_around = self.is_peer(role) && count > 2;
+        let may_be_ellipse = self.is_peer(role) && count > 2;
         let length = |card: &Card| self.turned(card.size()).1;
-        let fits = |card: &Card| is_around || length(card) * count <= across - 2 * RIM;
+        let fits = |card: &Card| may_be_ellipse || length(card) * count <= cross - 2 * RIM;
 
-        let sized = FORMS.map(|(form, price)| (form, price, self.card(role, form, letters)));
+        let sized = FORMS.map(|(form, cost)| (form, cost, self.card(role, form, font)));
         let mut useful = Vec::new();
 
-        for (nth, (form, price, card)) in sized.iter().enumerate() {
-            let mut cheaper = sized[..nth].iter().filter(|(.., other)| fits(other));
+        for (index, (form, cost, card)) in sized.iter().enumerate() {
+            let mut cheaper = sized[..index].iter().filter(|(.., other)| fits(other));
             let is_worse =
                 cheaper.any(|(.., other)| other.width <= card.width && other.height <= card.height);
 
             if fits(card) && !is_worse {
-                useful.push((*form, *price));
+                useful.push((*form, *cost));
             }
         }
 
         if useful.is_empty() {
             let shortest = sized.iter().min_by_key(|(.., card)| length(card));
-            useful.extend(shortest.map(|(form, price, _)| (*form, *price)));
+            useful.extend(shortest.map(|(form, cost, _)| (*form, *cost)));
         }
         useful
     }
 
     /// Returns the card of each role that is smallest on the main axis.
-    fn least(&self, forms: &[(i32, Cards)]) -> Cards {
-        let mut least = Vec::new();
+    fn least(&self, combinations: &[(i32, Cards)]) -> Cards {
+        let mut smallest = Vec::new();
         for role in 0..self.counts.len() {
-            let cards = forms.iter().map(|(_, cards)| &cards[role]);
+            let cards = combinations.iter().map(|(_, cards)| &cards[role]);
             let flattest = cards.min_by_key(|card| self.turned(card.size()).0);
-            least.extend(flattest.map(Rc::clone));
+            smallest.extend(flattest.map(Rc::clone));
         }
-        least
+        smallest
     }
 
     /// Returns the size of the widest message between two roles, or zero if there is none.
@@ -604,10 +628,10 @@ impl<'a> Layout<'a> {
     }
 
     /// Returns the card of a role in this form and font.
-    fn card(&self, role: usize, form: Form, letters: Letters) -> Rc<Card> {
-        let key = (role, form, letters.value, letters.row);
+    fn card(&self, role: usize, form: Form, font: Letters) -> Rc<Card> {
+        let key = (role, form, font.value, font.row);
         let cards = &mut self.measured.borrow_mut().cards;
-        let made = || Rc::new(card(&self.contents[role], form, letters));
+        let made = || Rc::new(card(&self.contents[role], form, font));
         Rc::clone(cards.entry(key).or_insert_with(made))
     }
 
@@ -631,11 +655,11 @@ impl<'a> Layout<'a> {
     }
 
     /// Returns the width of a role's name, which `stage.css` sets at 0.9em.
-    fn name_width(&self, role: usize, letters: Letters) -> i32 {
+    fn name_width(&self, role: usize, font: Letters) -> i32 {
         let names = &mut self.measured.borrow_mut().names;
         *names
-            .entry((role, letters.value))
-            .or_insert_with(|| measure::bold(&self.names[role], letters.part(90)))
+            .entry((role, font.value))
+            .or_insert_with(|| measure::bold(&self.names[role], font.part(90)))
     }
 
     /// Returns how far the name of a role extends beyond its actors on each side; negative if it is
@@ -650,7 +674,7 @@ impl<'a> Layout<'a> {
             return Frame::default();
         };
 
-        let over = cluster
+        let overhang = cluster
             .roles
             .iter()
             .map(|role| self.overhang(*role, &blocks[*role].card, choice))
@@ -659,7 +683,7 @@ impl<'a> Layout<'a> {
             + choice.letters.part(40);
 
         Frame {
-            beside: choice.letters.value.max(over),
+            beside: choice.letters.value.max(overhang),
             title: choice.letters.part(200),
         }
     }
@@ -679,7 +703,7 @@ impl<'a> Layout<'a> {
         let (depth, length) = self.turned(card.size());
         let is_peer = self.is_peer(role) && count > 1;
 
-        let shape = match (is_peer && count > 2, choice.are_around) {
+        let formation = match (is_peer && count > 2, choice.are_around) {
             (true, true) => Shape::Ellipse,
             (true, false) if is_tall => Shape::Chain,
             (true, false) => Shape::Rail,
@@ -687,13 +711,13 @@ impl<'a> Layout<'a> {
         };
 
         let message = self.turned(self.message((role, role), choice));
-        let beside = || connection::width(&self.tracks[&role], message.0, is_tall).1;
-        let air = if is_tall {
+        let tracks_width = || connection::width(&self.tracks[&role], message.0, is_tall).1;
+        let gap = if is_tall {
             AIR
         } else {
             choice.letters.part(50).max(AIR)
         };
-        let pitch = match shape {
+        let pitch = match formation {
             Shape::Line if is_peer => length + message.1 + choice.travel,
             Shape::Chain => {
                 // Neighbours may send to each other and to themselves at the same time.
@@ -701,13 +725,13 @@ impl<'a> Layout<'a> {
                 let rows = if is_alone { 2 } else { 3 };
                 depth + rows * (choice.letters.name() * 17 / 10 + CLEAR) + CLEAR
             }
-            _ => length + air,
+            _ => length + gap,
         };
 
-        let (depth, length) = match shape {
+        let (depth, length) = match formation {
             Shape::Line => (depth, length),
-            Shape::Rail => (depth + beside(), length),
-            Shape::Chain => (pitch * (count - 1) + depth, length + 2 * beside()),
+            Shape::Rail => (depth + tracks_width(), length),
+            Shape::Chain => (pitch * (count - 1) + depth, length + 2 * tracks_width()),
             Shape::Ellipse => (2 * depth + message.0 + choice.travel, length),
         };
 
@@ -715,7 +739,7 @@ impl<'a> Layout<'a> {
             card: Rc::clone(card),
             depth,
             length,
-            shape,
+            shape: formation,
             pitch,
             start: 0,
             across: Span {
@@ -749,25 +773,25 @@ impl<'a> Layout<'a> {
         blocks: &[Block],
         choice: &Choice,
     ) -> (i32, i32) {
-        let letters = choice.letters;
+        let font = choice.letters;
         let message = self.turned(self.message((first, second), choice)).1;
         let is_crossed = self.do_talk((first, second));
-        let way = if is_crossed {
+        let message_gap = if is_crossed {
             message + 2 * CLEAR + choice.travel
         } else {
             0
         };
 
         if self.room.is_tall {
-            let over = self.name_width(first, letters) - self.length(blocks, first);
-            return (way.max(over + letters.part(50)).max(2 * AIR), 0);
+            let overhang = self.name_width(first, font) - self.length(blocks, first);
+            return (message_gap.max(overhang + font.part(50)).max(2 * AIR), 0);
         }
 
         let name = self.name(choice);
         if is_crossed {
-            (way, name)
+            (message_gap, name)
         } else {
-            (name + letters.part(60), 0)
+            (name + font.part(60), 0)
         }
     }
 
@@ -785,20 +809,20 @@ impl<'a> Layout<'a> {
     }
 
     /// Gives each block its interval on the cross axis. Returns whether all columns fit.
-    fn share(&self, blocks: &mut [Block], free: Span, choice: &Choice) -> bool {
+    fn share(&self, blocks: &mut [Block], available: Span, choice: &Choice) -> bool {
         self.seatings[choice.seating].columns.iter().all(|column| {
             let &[first, second] = column.as_slice() else {
-                blocks[column[0]].across = free;
-                return self.breadth(column, blocks, choice) <= free.length;
+                blocks[column[0]].across = available;
+                return self.breadth(column, blocks, choice) <= available.length;
             };
 
             let (between, name) = self.between(first, second, blocks, choice);
             let lengths = [first, second].map(|role| self.length(blocks, role));
-            let spare = free.length - self.breadth(column, blocks, choice);
+            let spare = available.length - self.breadth(column, blocks, choice);
 
             // Some of the spare space goes between them.
             let between = between + spare.min(choice.letters.part(200)).max(0);
-            let top = free.middle - (lengths[0] + between + lengths[1] + name) / 2;
+            let top = available.middle - (lengths[0] + between + lengths[1] + name) / 2;
             let tops = [top, top + lengths[0] + between];
             for (role, (top, length)) in [first, second]
                 .into_iter()
@@ -815,15 +839,15 @@ impl<'a> Layout<'a> {
 
     /// Gives cards the same height in roles with the same number of actors, so that rows align.
     /// Also spreads actors as far apart as possible, all at the same distance if that works.
-    fn align(&self, blocks: &mut [Block], free: i32, choice: &Choice) {
+    fn align(&self, blocks: &mut [Block], available: i32, choice: &Choice) {
         let columns = &self.seatings[choice.seating].columns;
-        let mut lines: Vec<usize> = (0..blocks.len()).collect();
-        lines.retain(|role| {
+        let mut roles: Vec<usize> = (0..blocks.len()).collect();
+        roles.retain(|role| {
             let is_alone = columns.iter().any(|column| column[..] == [*role]);
             is_alone && blocks[*role].shape.is_across()
         });
 
-        let cards = lines.iter().filter(|role| !self.contents[**role].is_bare());
+        let cards = roles.iter().filter(|role| !self.contents[**role].is_bare());
         for role in cards.clone().copied() {
             // In rows, this would only make a card that is alone in its row wider.
             let count = self.counts[role];
@@ -832,52 +856,52 @@ impl<'a> Layout<'a> {
             }
 
             let alike = cards.clone().filter(|other| self.counts[**other] == count);
-            let to = alike.map(|other| blocks[*other].length).max().unwrap_or(0);
+            let target = alike.map(|other| blocks[*other].length).max().unwrap_or(0);
             let block = &mut blocks[role];
-            let grown = to - block.length;
-            let fits = (block.pitch + grown) * (count - 1) + to <= free;
+            let grown = target - block.length;
+            let fits = (block.pitch + grown) * (count - 1) + target <= available;
 
             // A card grows only by less than two fifths of its new size.
-            if 5 * grown < 2 * to && fits {
-                block.length = to;
+            if 5 * grown < 2 * target && fits {
+                block.length = target;
                 block.pitch += grown;
                 let card = Rc::make_mut(&mut block.card);
                 if self.room.is_tall {
-                    card.width = to;
+                    card.width = target;
                     card.body += grown;
                 } else {
-                    card.height = to;
+                    card.height = target;
                 }
             }
         }
 
-        lines.retain(|role| self.counts[*role] > 1);
-        let all = lines.iter().map(|role| (*role, &blocks[*role]));
+        roles.retain(|role| self.counts[*role] > 1);
+        let all = roles.iter().map(|role| (*role, &blocks[*role]));
         let longest = all
             .clone()
             .map(|(_, block)| block.length)
             .max()
             .unwrap_or(0);
 
-        let air = if self.room.is_tall { 300 } else { 250 };
+        let gap_max_percent = if self.room.is_tall { 300 } else { 250 };
         let common = all
-            .map(|(role, block)| self.pitch_max(role, block, free))
+            .map(|(role, block)| self.pitch_max(role, block, available))
             .min()
             .unwrap_or(0)
-            .min(longest + choice.letters.part(air));
+            .min(longest + choice.letters.part(gap_max_percent));
 
-        for role in lines {
+        for role in roles {
             let block = &mut blocks[role];
             block.pitch = block
                 .pitch
                 .max(common)
-                .min(self.pitch_max(role, block, free));
+                .min(self.pitch_max(role, block, available));
         }
     }
 
     /// Returns the largest pitch at which the actors of a role fit into `available`.
-    fn pitch_max(&self, role: usize, block: &Block, free: i32) -> i32 {
-        (free - block.length) / (self.counts[role] - 1)
+    fn pitch_max(&self, role: usize, block: &Block, available: i32) -> i32 {
+        (available - block.length) / (self.counts[role] - 1)
     }
 
     /// Returns the gaps that the messages between two roles cross. Gap `i` follows column `i`.
@@ -896,61 +920,72 @@ impl<'a> Layout<'a> {
     }
 
     /// Whether messages cross a gap in a straight line.
-    fn is_crossed(&self, before: usize, choice: &Choice, around: &Pairs) -> bool {
-        self.talking
-            .iter()
-            .any(|pair| self.columns_of(*pair, choice).contains(&before) && !around.contains(pair))
+    fn is_crossed(&self, gap_index: usize, choice: &Choice, detours: &Pairs) -> bool {
+        self.talking.iter().any(|pair| {
+            self.columns_of(*pair, choice).contains(&gap_index) && !detours.contains(pair)
+        })
     }
 
     /// Returns the size of the gap after each column except the last, given the space that messages
     /// need in each.
-    fn gaps(&self, blocks: &[Block], choice: &Choice, ways: &[i32]) -> Vec<i32> {
-        let frame = self.frame(blocks, choice);
-        ways.iter()
+    fn gaps(&self, blocks: &[Block], choice: &Choice, message_gaps: &[i32]) -> Vec<i32> {
+        let padding = self.frame(blocks, choice);
+        message_gaps
+            .iter()
             .enumerate()
-            .map(|(before, way)| self.gap(before, blocks, choice, *way, frame))
+            .map(|(gap_index, message_gap)| {
+                self.gap(gap_index, blocks, choice, *message_gap, padding)
+            })
             .collect()
     }
 
     /// Returns the space that messages need in each gap, if the pairs in `detours` take a detour.
-    fn ways(&self, choice: &Choice, around: &Pairs) -> Vec<i32> {
+    fn ways(&self, choice: &Choice, detours: &Pairs) -> Vec<i32> {
         let columns = self.seatings[choice.seating].columns.len();
         (0..columns - 1)
-            .map(|before| self.way(before, choice, around))
+            .map(|gap_index| self.way(gap_index, choice, detours))
             .collect()
     }
 
     /// Returns the space that messages need in one gap. A message that crosses several gaps counts
     /// only in its first and its last.
-    fn way(&self, before: usize, choice: &Choice, around: &Pairs) -> i32 {
+    fn way(&self, gap_index: usize, choice: &Choice, detours: &Pairs) -> i32 {
         let is_tall = self.room.is_tall;
         let crossing = self.talking.iter().filter(|pair| {
             let gaps = self.columns_of(**pair, choice);
             // In rows, messages on a detour are dots.
-            let is_dot = is_tall && around.contains(*pair);
-            let ends_here = gaps.start == before || gaps.end == before + 1;
-            !is_dot && ends_here && gaps.contains(&before)
+            let is_dot = is_tall && detours.contains(*pair);
+            let ends_here = gaps.start == gap_index || gaps.end == gap_index + 1;
+            !is_dot && ends_here && gaps.contains(&gap_index)
         });
         crossing
             .map(|pair| self.turned(self.message(*pair, choice)).0)
             .max()
             .map_or(0, |widest| {
-                widest * self.rows(before, choice, around) + 2 * CLEAR + choice.travel
+                widest * self.rows(gap_index, choice, detours) + 2 * CLEAR + choice.travel
             })
     }
 
     /// Returns the size of one gap, with room for its messages, for role names, and for the edge of
     /// a cluster.
-    fn gap(&self, before: usize, blocks: &[Block], choice: &Choice, way: i32, frame: Frame) -> i32 {
+    fn gap(
+        &self,
+        gap_index: usize,
+        blocks: &[Block],
+        choice: &Choice,
+        message_gap: i32,
+        padding: Frame,
+    ) -> i32 {
         let is_tall = self.room.is_tall;
-        let least = if is_tall {
+        let minimum = if is_tall {
             choice.letters.part(90)
         } else {
-            let names = [before, before + 1].map(|column| self.name_over(column, blocks, choice));
+            let names =
+                [gap_index, gap_index + 1].map(|column| self.name_over(column, blocks, choice));
             let names = names[0] + names[1] + choice.letters.part(50);
             names.max(choice.letters.part(160))
         };
-        let mut gap = way.max(least);
+        let mut gap = message_gap.max(minimum);
 
         // Names and titles are above rows.
         if is_tall {
@@ -958,10 +993,10 @@ impl<'a> Layout<'a> {
         }
 
         let is_edge = self.scene.cluster.as_ref().is_some_and(|cluster| {
-            cluster.roles.contains(&before) != cluster.roles.contains(&(before + 1))
+            cluster.roles.contains(&gap_index) != cluster.roles.contains(&(gap_index + 1))
         });
         if is_edge {
-            gap += 2 * frame.beside + if is_tall { frame.title } else { 0 };
+            gap += 2 * padding.beside + if is_tall { padding.title } else { 0 };
         }
 
         gap
@@ -983,13 +1018,13 @@ impl<'a> Layout<'a> {
 
     /// Returns how many rows of messages a gap between rows of actors needs if one message rests on
     /// each connection. Between columns, it is 1.
-    fn rows(&self, before: usize, choice: &Choice, around: &Pairs) -> i32 {
+    fn rows(&self, gap_index: usize, choice: &Choice, detours: &Pairs) -> i32 {
         if !self.room.is_tall {
             return 1;
         }
 
         let crossing = self.lines.iter().filter(|(pair, _)| {
-            self.columns_of(*pair, choice).contains(&before) && !around.contains(pair)
+            self.columns_of(*pair, choice).contains(&gap_index) && !detours.contains(pair)
         });
         let widths: i32 = crossing
             .map(|(pair, count)| count * self.message(*pair, choice).width)
@@ -1000,9 +1035,9 @@ impl<'a> Layout<'a> {
 
     /// Distributes spare space among the gaps that messages cross, or among all gaps if no messages
     /// cross any. Returns how much it used.
-    fn widen(&self, gaps: &mut [i32], spare: i32, choice: &Choice, around: &Pairs) -> i32 {
+    fn widen(&self, gaps: &mut [i32], spare: i32, choice: &Choice, detours: &Pairs) -> i32 {
         let mut wider: Vec<usize> = (0..gaps.len()).collect();
-        wider.retain(|before| self.is_crossed(*before, choice, around));
+        wider.retain(|gap_index| self.is_crossed(*gap_index, choice, detours));
         if wider.is_empty() {
             wider = (0..gaps.len()).collect();
         }
@@ -1010,15 +1045,15 @@ impl<'a> Layout<'a> {
         let share = spare / i32::try_from(wider.len().max(1)).expect("a cast has few roles");
         let mut given = 0;
 
-        for before in wider {
-            let gap = &mut gaps[before];
-            let most = if self.room.is_tall {
+        for gap_index in wider {
+            let gap = &mut gaps[gap_index];
+            let limit = if self.room.is_tall {
                 *gap * 2
             } else {
                 (*gap * 5 / 2).clamp(260, 480).max(*gap)
             };
 
-            let more = share.min(most - *gap);
+            let more = share.min(limit - *gap);
             *gap += more;
             given += more;
         }
@@ -1034,15 +1069,15 @@ impl<'a> Layout<'a> {
         // Obstructed lines take a detour. That moves the actors and may obstruct other lines, so
         // this repeats until there are no new ones.
         let mut straight = self.distant(choice);
-        let mut around = Pairs::new();
+        let mut detours = Pairs::new();
         let draft = loop {
-            let draft = self.place_with(choice, cards, size, &around)?;
-            let covered = self.covered(&straight, &draft, choice);
-            if covered.is_empty() {
+            let draft = self.place_with(choice, cards, size, &detours)?;
+            let obstructed = self.covered(&straight, &draft, choice);
+            if obstructed.is_empty() {
                 break draft;
             }
-            straight.retain(|pair| !covered.contains(pair));
-            around.extend(covered);
+            straight.retain(|pair| !obstructed.contains(pair));
+            detours.extend(obstructed);
         };
 
         if cards_meet(&draft.arrangement) || self.box_touches_others(&draft.arrangement) {
@@ -1050,27 +1085,27 @@ impl<'a> Layout<'a> {
         }
 
         let connections = self.clear_lines(&draft, choice)?;
-        let lane = if around.is_empty() { 0 } else { LANE };
+        let detour_cost = if detours.is_empty() { 0 } else { LANE };
         let arrangement = Arrangement {
             connections,
             ..draft.arrangement
         };
-        Some((lane, arrangement))
+        Some((detour_cost, arrangement))
     }
 
     /// Returns those of `pairs` that have an obstructed connection.
     fn covered(&self, pairs: &Pairs, draft: &Draft<'_>, choice: &Choice) -> Pairs {
-        let mut covered = Pairs::new();
+        let mut obstructed = Pairs::new();
         for &(one, other) in &self.scene.connections {
             let pair = (one.role, other.role);
             if pairs.contains(&pair)
-                && !covered.contains(&pair)
+                && !obstructed.contains(&pair)
                 && !self.line(one, other, draft, choice).is_clear
             {
-                covered.insert(pair);
+                obstructed.insert(pair);
             }
         }
-        covered
+        obstructed
     }
 
     /// Routes all connections, or returns `None` as soon as one is obstructed.
@@ -1117,30 +1152,32 @@ impl<'a> Layout<'a> {
     }
 
     /// Prepares the space requirements of these combinations, which are then measured on demand.
-    fn needs(&self, choice: &Choice, forms: &[(i32, Cards)]) -> Needs {
-        let ways = self.ways(choice, &Pairs::new());
+    fn needs(&self, choice: &Choice, combinations: &[(i32, Cards)]) -> Needs {
+        let message_gaps = self.ways(choice, &Pairs::new());
         Needs {
-            least: self.needed(choice, &self.least(forms), &ways).0,
-            ways,
-            of_forms: vec![OnceCell::new(); forms.len()],
+            least: self
+                .needed(choice, &self.least(combinations), &message_gaps)
+                .0,
+            ways: message_gaps,
+            of_forms: vec![OnceCell::new(); combinations.len()],
         }
     }
 
     /// Returns the main and the cross size that these cards need.
-    fn needed(&self, choice: &Choice, cards: &Cards, ways: &[i32]) -> (i32, i32) {
+    fn needed(&self, choice: &Choice, cards: &Cards, message_gaps: &[i32]) -> (i32, i32) {
         let blocks = self.blocks(choice, cards);
-        let gaps = self.gaps(&blocks, choice, ways);
+        let gaps = self.gaps(&blocks, choice, message_gaps);
 
         // In a picture of size 0, the spare space is the negative of what is needed.
-        let (_, along) = self.lengthwise(0, choice, &blocks, &gaps);
-        let across = self.crosswise(0, choice, &blocks, 0).length;
+        let (_, main_spare) = self.lengthwise(0, choice, &blocks, &gaps);
+        let cross_spare = self.crosswise(0, choice, &blocks, 0).length;
 
-        let breadth = self.seatings[choice.seating]
+        let widest_column = self.seatings[choice.seating]
             .columns
             .iter()
             .map(|column| self.breadth(column, &blocks, choice))
             .max();
-        (-along, breadth.unwrap_or(0) - across)
+        (-main_spare, widest_column.unwrap_or(0) - cross_spare)
     }
 
     /// Returns the size of a column on the main axis.
@@ -1156,7 +1193,7 @@ impl<'a> Layout<'a> {
     /// negative if the columns do not fit.
     fn lengthwise(
         &self,
-        along: i32,
+        main_size: i32,
         choice: &Choice,
         blocks: &[Block],
         gaps: &[i32],
@@ -1170,19 +1207,25 @@ impl<'a> Layout<'a> {
             (0, self.name(choice))
         };
 
-        let deep: i32 = self.seatings[choice.seating]
+        let columns_size: i32 = self.seatings[choice.seating]
             .columns
             .iter()
             .map(|column| self.depth(column, blocks))
             .sum();
         let gaps: i32 = gaps.iter().sum();
-        let spare = along - 2 * RIM - top - 2 * end - gaps - deep;
+        let spare = main_size - 2 * RIM - top - 2 * end - gaps - columns_size;
         (RIM + top + end, spare)
     }
 
     /// Returns the interval of the cross axis that is left for columns after margins, names, the
     /// cluster's box and the lane for detours.
-    fn crosswise(&self, across: i32, choice: &Choice, blocks: &[Block], lane: i32) -> Span {
+    fn crosswise(
+        &self,
+        cross_size: i32,
+        choice: &Choice,
+        blocks: &[Block],
+        lane_width: i32,
+    ) -> Span {
         let Frame { beside, title } = self.frame(blocks, choice);
         let (before, after) = if self.room.is_tall {
             (beside, beside)
@@ -1191,9 +1234,9 @@ impl<'a> Layout<'a> {
         } else {
             (self.name(choice), 0)
         };
-        let free = across - 2 * RIM - before - after - lane;
+        let free = cross_size - 2 * RIM - before - after - lane_width;
         Span {
-            middle: RIM + before + free / 2 - across / 2,
+            middle: RIM + before + free / 2 - cross_size / 2,
             length: free,
         }
     }
@@ -1205,19 +1248,19 @@ impl<'a> Layout<'a> {
         choice: &Choice,
         cards: &Cards,
         size: Size,
-        around: &Pairs,
+        detours: &Pairs,
     ) -> Option<Draft<'_>> {
-        let (along, across) = self.turned(size);
+        let (main_size, cross_size) = self.turned(size);
         let is_tall = self.room.is_tall;
 
         let mut blocks = self.blocks(choice, cards);
-        let mut gaps = self.gaps(&blocks, choice, &self.ways(choice, around));
-        let (start, mut spare) = self.lengthwise(along, choice, &blocks, &gaps);
+        let mut gaps = self.gaps(&blocks, choice, &self.ways(choice, detours));
+        let (start, mut spare) = self.lengthwise(main_size, choice, &blocks, &gaps);
         if spare < 0 {
             return None;
         }
 
-        let thick = around
+        let message_thickness = detours
             .iter()
             .map(|pair| {
                 if is_tall {
@@ -1229,9 +1272,9 @@ impl<'a> Layout<'a> {
             .max()
             .unwrap_or(0);
 
-        let around_all = connection::around_all(self.scene, around);
-        let lane = connection::lane_width(&around_all, thick);
-        let free = self.crosswise(across, choice, &blocks, lane);
+        let detour_lines = connection::around_all(self.scene, detours);
+        let lane_width = connection::lane_width(&detour_lines, message_thickness);
+        let free = self.crosswise(cross_size, choice, &blocks, lane_width);
 
         if !self.share(&mut blocks, free, choice) {
             return None;
@@ -1239,29 +1282,33 @@ impl<'a> Layout<'a> {
         self.align(&mut blocks, free.length, choice);
 
         // Spare space goes to peers first, to make their connections long, and then to the gaps.
-        let deepest = if is_tall { along } else { free.length * 9 / 4 };
+        let deepest = if is_tall {
+            main_size
+        } else {
+            free.length * 9 / 4
+        };
         spare -= self.spread(&mut blocks, spare, deepest);
-        spare -= self.widen(&mut gaps, spare, choice, around);
+        spare -= self.widen(&mut gaps, spare, choice, detours);
 
         // On a slide that scrolls, a picture is no taller than it needs to be.
         let may_shrink = is_tall && self.room.heights.len() > 1;
         let size = Size {
             height: if may_shrink {
-                along - spare
+                main_size - spare
             } else {
                 size.height
             },
             ..size
         };
 
-        let mut at = start + spare / 2 - along / 2;
+        let mut position = start + spare / 2 - main_size / 2;
 
-        for (nth, column) in self.seatings[choice.seating].columns.iter().enumerate() {
-            let deep = self.depth(column, &blocks);
+        for (index, column) in self.seatings[choice.seating].columns.iter().enumerate() {
+            let column_size = self.depth(column, &blocks);
             for role in column {
-                blocks[*role].start = at + (deep - blocks[*role].depth) / 2;
+                blocks[*role].start = position + (column_size - blocks[*role].depth) / 2;
             }
-            at += deep + gaps.get(nth).unwrap_or(&0);
+            position += column_size + gaps.get(index).unwrap_or(&0);
         }
 
         let tracks = self.tracks.iter();
@@ -1270,8 +1317,8 @@ impl<'a> Layout<'a> {
         Some(Draft {
             arrangement: self.finished(choice, &blocks, size),
             lane: Lane {
-                around: around_all,
-                thick,
+                around: detour_lines,
+                thick: message_thickness,
                 tracks: tracks.map(|(role, tracks)| (*role, tracks)).collect(),
                 is_tall,
             },
@@ -1280,7 +1327,7 @@ impl<'a> Layout<'a> {
 
     /// Stretches ellipses along the main axis, each up to `size_max`. Returns how much space that
     /// takes.
-    fn spread(&self, blocks: &mut [Block], spare: i32, most: i32) -> i32 {
+    fn spread(&self, blocks: &mut [Block], spare: i32, size_max: i32) -> i32 {
         let is_alone = blocks.len() == 1;
         let ellipses: Vec<&mut Block> = blocks
             .iter_mut()
@@ -1297,7 +1344,7 @@ impl<'a> Layout<'a> {
 
         let mut given = 0;
         for block in ellipses {
-            let more = share.min((most - block.depth).max(0));
+            let more = share.min((size_max - block.depth).max(0));
             block.depth += more;
             given += more;
         }
@@ -1306,11 +1353,11 @@ impl<'a> Layout<'a> {
 
     /// Turns positioned blocks into an arrangement, still without connections.
     fn finished(&self, choice: &Choice, blocks: &[Block], size: Size) -> Arrangement {
-        let mut at = BTreeMap::new();
+        let mut actor_rects = BTreeMap::new();
         for (role, block) in blocks.iter().enumerate() {
             let actors = self.scene.cast.actors_of(role);
-            for (actor, place) in actors.zip(self.spots(role, block)) {
-                at.insert(actor, Area::around(place, block.card.size()));
+            for (actor, centre) in actors.zip(self.spots(role, block)) {
+                actor_rects.insert(actor, Area::around(centre, block.card.size()));
             }
         }
 
@@ -1318,7 +1365,7 @@ impl<'a> Layout<'a> {
         let mut arrangement = Arrangement {
             letters: choice.letters,
             cards: cards.collect(),
-            at,
+            at: actor_rects,
             connections: Vec::new(),
             names: Vec::new(),
             cluster: None,
@@ -1339,7 +1386,7 @@ impl<'a> Layout<'a> {
         let (depth, _) = self.turned(block.card.size());
 
         // Coordinates on the main and the cross axis.
-        let spots: Vec<(i32, i32)> = match block.shape {
+        let positions: Vec<(i32, i32)> = match block.shape {
             Shape::Ellipse => {
                 let first = match (self.room.is_tall, self.counts.len()) {
                     // In a narrow picture, pairs of actors need the fewest rows.
@@ -1349,20 +1396,23 @@ impl<'a> Layout<'a> {
                 };
 
                 let centre = block.start + block.depth / 2;
-                let along = (block.depth - depth) / 2;
-                let across = (length - block.length) / 2;
+                let main_radius = (block.depth - depth) / 2;
+                let cross_radius = (length - block.length) / 2;
 
-                let places = ellipse(count, first)
+                let unit_points = ellipse(count, first)
                     .into_iter()
                     .map(|(x, y)| if self.room.is_tall { (y, x) } else { (x, y) });
-                places
+                unit_points
                     .map(|(main, cross)| {
-                        (centre + main * along / 1000, middle + cross * across / 1000)
+                        (
+                            centre + main * main_radius / 1000,
+                            middle + cross * cross_radius / 1000,
+                        )
                     })
                     .collect()
             }
             Shape::Chain => (0..count)
-                .map(|nth| (block.start + depth / 2 + nth * block.pitch, middle))
+                .map(|index| (block.start + depth / 2 + index * block.pitch, middle))
                 .collect(),
             _ => {
                 // The tracks of a rail lie after the actors, except for the first of several roles.
@@ -1380,13 +1430,13 @@ impl<'a> Layout<'a> {
                 let highest = middle - (length - block.length) / 2;
                 let first = (middle - block.pitch * (count - 1) / 2 - above).max(highest);
                 (0..count)
-                    .map(|nth| (main, first + nth * block.pitch))
+                    .map(|index| (main, first + index * block.pitch))
                     .collect()
             }
         };
 
         let is_tall = self.room.is_tall;
-        spots
+        positions
             .into_iter()
             .map(|(main, cross)| {
                 if is_tall {
@@ -1400,12 +1450,12 @@ impl<'a> Layout<'a> {
 
     /// Adds the names of the roles.
     fn add_names(&self, arrangement: &mut Arrangement, choice: &Choice) {
-        let letters = arrangement.letters;
-        let away = letters.part(55) + RING + 3;
+        let font = arrangement.letters;
+        let offset = font.part(55) + RING + 3;
         let edge = arrangement.size.width / 2;
         for role in 0..self.counts.len() {
             let actors = self.scene.cast.actors_of(role);
-            let all = actors
+            let bounds = actors
                 .map(|actor| arrangement.at[&actor])
                 .reduce(Area::union)
                 .expect("a role has an actor");
@@ -1417,18 +1467,18 @@ impl<'a> Layout<'a> {
                     && self.pairs.contains(&(column[0], role))
             });
             let y = if is_crossed && !self.room.is_tall {
-                all.bottom() + away
+                bounds.bottom() + offset
             } else {
-                all.top() - away
+                bounds.top() - offset
             };
 
-            let width = self.name_width(role, letters);
+            let width = self.name_width(role, font);
             let x = if self.room.is_tall {
                 // Above a row, a name begins where the first actor does.
-                all.left().min(edge - width).max(-edge)
+                bounds.left().min(edge - width).max(-edge)
             } else {
-                let most = (edge - width / 2).abs();
-                (all.x + arrangement.cards[role].aside).clamp(-most, most)
+                let x_max = (edge - width / 2).abs();
+                (bounds.x + arrangement.cards[role].aside).clamp(-x_max, x_max)
             };
             arrangement.names.push(point(x, y));
         }
@@ -1443,22 +1493,22 @@ impl<'a> Layout<'a> {
             .at
             .iter()
             .filter(|(actor, _)| cluster.roles.contains(&actor.role));
-        let Some(all) = inside.map(|(_, area)| *area).reduce(Area::union) else {
+        let Some(bounds) = inside.map(|(_, area)| *area).reduce(Area::union) else {
             return;
         };
 
         let Frame { beside, title } = self.frame(blocks, choice);
         let width = measure::bold(&cluster.title, choice.letters.value) + choice.letters.value;
-        let wider = (width - all.width - 2 * beside).max(0) / 2;
-        let left = all.left() - beside - wider;
-        let right = all.right() + beside + wider;
+        let wider = (width - bounds.width - 2 * beside).max(0) / 2;
+        let left = bounds.left() - beside - wider;
+        let right = bounds.right() + beside + wider;
 
         // A long title may need space on the other side.
         let edge = arrangement.size.width / 2 - 2;
         let (left, right) = (left - (right - edge).max(0), right + (-edge - left).max(0));
 
-        let top = all.top() - self.name(choice) - title;
-        let bottom = all.bottom() + choice.letters.part(75);
+        let top = bounds.top() - self.name(choice) - title;
+        let bottom = bounds.bottom() + choice.letters.part(75);
         arrangement.cluster = Some(Area::between(
             point(left.max(-edge), top),
             point(right.min(edge), bottom),
@@ -1475,7 +1525,7 @@ impl<'a> Layout<'a> {
             arrangement
                 .at
                 .iter()
-                .any(|(who, at)| is_outside(&who.role) && area.meets(*at, 2))
+                .any(|(actor, rect)| is_outside(&actor.role) && area.meets(*rect, 2))
         })
     }
 
@@ -1484,28 +1534,28 @@ impl<'a> Layout<'a> {
     /// make the text tiny.
     fn overflow(&self) -> Arrangement {
         let &(value, row, _) = self.room.letters.last().expect("there are letters");
-        let letters = Letters {
+        let font = Letters {
             value,
             row: value * row / 100,
         };
 
         let smallest = &Choice {
-            letters,
+            letters: font,
             ..self.plans()[0]
         };
-        let forms = self.forms(letters);
-        let (_, cards) = forms.first().expect("there is a form for each role");
-        let distant = self.distant(smallest);
+        let combinations = self.forms(font);
+        let (_, cards) = combinations.first().expect("there is a form for each role");
+        let detours = self.distant(smallest);
 
         let sizes = std::iter::successors(larger(&self.room.size()), larger);
-        let mut placed = sizes
-            .filter_map(|size| self.place_with(smallest, cards, size, &distant))
+        let mut candidates = sizes
+            .filter_map(|size| self.place_with(smallest, cards, size, &detours))
             .filter(|draft| !cards_meet(&draft.arrangement))
             .map(|draft| Arrangement {
                 connections: self.lines(&draft, smallest).collect(),
                 ..draft.arrangement
             });
-        let first = placed
+        let first = candidates
             .next()
             .expect("in a large picture, everybody has a place");
 
@@ -1513,7 +1563,10 @@ impl<'a> Layout<'a> {
             return first;
         }
         // Three more sizes nearly double the picture, which halves its text.
-        placed.take(3).find(connection::are_clear).unwrap_or(first)
+        candidates
+            .take(3)
+            .find(connection::are_clear)
+            .unwrap_or(first)
     }
 }
 
@@ -1532,7 +1585,7 @@ fn cards_meet(arrangement: &Arrangement) -> bool {
     cards
         .iter()
         .enumerate()
-        .any(|(nth, card)| cards[..nth].iter().any(|one| one.meets(*card, 2)))
+        .any(|(index, card)| cards[..index].iter().any(|earlier| earlier.meets(*card, 2)))
 }
 
 /// The position of the first point on an ellipse.
@@ -1553,18 +1606,18 @@ fn ellipse(count: i32, first: First) -> Vec<(i32, i32)> {
         First::TopLeft => -0.25 * std::f64::consts::TAU - turn / 2.0,
     };
 
-    let places = (0..count).map(|nth| (start + turn * f64::from(nth)).sin_cos());
-    let x: Vec<f64> = places.clone().map(|(_, x)| x).collect();
-    let y: Vec<f64> = places.map(|(y, _)| y).collect();
+    let points = (0..count).map(|index| (start + turn * f64::from(index)).sin_cos());
+    let x: Vec<f64> = points.clone().map(|(_, x)| x).collect();
+    let y: Vec<f64> = points.map(|(y, _)| y).collect();
     stretched(&x).zip(stretched(&y)).collect()
 }
 
 /// Scales numbers to fill the range from −1000 to 1000. The last digits of a sine differ between
 /// machines, and rounding removes them.
-fn stretched(places: &[f64]) -> impl Iterator<Item = i32> {
-    let least = places.iter().copied().fold(f64::MAX, f64::min);
-    let most = places.iter().copied().fold(f64::MIN, f64::max);
-    places
+fn stretched(values: &[f64]) -> impl Iterator<Item = i32> {
+    let min = values.iter().copied().fold(f64::MAX, f64::min);
+    let max = values.iter().copied().fold(f64::MIN, f64::max);
+    values
         .iter()
-        .map(move |place| ((2.0 * place - least - most) / (most - least) * 1000.0).round() as i32)
+        .map(move |value| ((2.0 * value - min - max) / (max - min) * 1000.0).round() as i32)
 }

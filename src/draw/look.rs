@@ -111,32 +111,32 @@ impl Looks {
         settings: &[RoleSettings],
         diagnostics: &mut Diagnostics,
     ) -> Looks {
-        let mut wishes: BTreeMap<&str, Wish> = BTreeMap::new();
+        let mut overrides: BTreeMap<&str, Wish> = BTreeMap::new();
         for role in settings {
             let name = role.role.value.as_str();
             if is_complete && !roles.iter().any(|known| known == name) {
-                let place = role.role.place.clone();
+                let span = role.role.place.clone();
                 let message = format!("no role of this deck is called `{name}`");
                 let remedy = suggest::remedy(name, roles.iter().map(String::as_str));
-                diagnostics.push(Diagnostic::mistake(place, message).help(remedy));
+                diagnostics.push(Diagnostic::mistake(span, message).help(remedy));
             }
 
             let colour = role.colour.as_ref();
             let shape = role.shape.as_ref();
-            let wish = Wish {
+            let requested = Wish {
                 class: colour.and_then(|colour| colour_named(colour, diagnostics)),
                 shape: shape.and_then(|shape| shape_named(shape, diagnostics)),
             };
-            wishes.insert(name, wish);
+            overrides.insert(name, requested);
         }
 
         let mut by_role: BTreeMap<String, Look> = BTreeMap::new();
-        let wish = |role: &str| wishes.get(role).copied().unwrap_or_default();
+        let requested = |role: &str| overrides.get(role).copied().unwrap_or_default();
 
         // Roles whose look is fully determined come first, so that no other role takes it.
 
         for role in roles {
-            let Wish { class, shape } = wish(role);
+            let Wish { class, shape } = requested(role);
             let known = LOOKS.iter().find(|look| look.class == role);
             let class = class.or(known.map(|look| look.class));
             let shape = shape.or(known.map(|look| look.shape));
@@ -149,11 +149,11 @@ impl Looks {
         // Then come those with a partial override, and each group is sorted by name. The order of
         // scenes must not matter, or a new one would swap the colours of roles on other slides.
         let mut others: Vec<&String> = roles.iter().collect();
-        others.sort_by_key(|role| (wish(role) == Wish::default(), *role));
+        others.sort_by_key(|role| (requested(role) == Wish::default(), *role));
 
         for role in others {
             if !by_role.contains_key(role) {
-                let look = free(wish(role), &by_role);
+                let look = free(requested(role), &by_role);
                 by_role.insert(role.clone(), look);
             }
         }
@@ -178,8 +178,8 @@ impl Looks {
     }
 
     /// Records the light colours of the theme, which become attributes for hosts that block CSS.
-    pub fn in_theme(self, theme: &str) -> Looks {
-        let light = theme::colours(theme)
+    pub fn in_theme(self, theme_css: &str) -> Looks {
+        let light = theme::colours(theme_css)
             .into_iter()
             .map(|(name, colour)| (name.to_string(), colour.modes[0].clone()));
         Looks {
@@ -235,32 +235,34 @@ impl Looks {
 
 /// Picks a look that no role has yet and that satisfies `requested`: preferably one whose colour
 /// and shape are both unused, then one whose shape is unused, then any unused combination.
-fn free(wish: Wish, taken: &BTreeMap<String, Look>) -> Look {
+fn free(requested: Wish, taken: &BTreeMap<String, Look>) -> Look {
     // All combinations, those of `DEFAULT_LOOKS` first.
     let mut pairs: Vec<Look> = (0..LOOKS.len())
         .flat_map(|shift| {
-            (0..LOOKS.len()).map(move |nth| Look {
-                class: LOOKS[(nth + shift) % LOOKS.len()].class,
-                shape: LOOKS[nth].shape,
+            (0..LOOKS.len()).map(move |index| Look {
+                class: LOOKS[(index + shift) % LOOKS.len()].class,
+                shape: LOOKS[index].shape,
             })
         })
         .collect();
     pairs.retain(|look| {
-        wish.class.is_none_or(|class| class == look.class)
-            && wish.shape.is_none_or(|shape| shape == look.shape)
+        requested.class.is_none_or(|class| class == look.class)
+            && requested.shape.is_none_or(|shape| shape == look.shape)
     });
 
-    let mut free = pairs
+    let mut unused = pairs
         .iter()
         .filter(|look| taken.values().all(|other| other != *look));
-    let mut new_shape = free.clone().filter(|look| {
-        wish.shape.is_some() || taken.values().all(|other| other.shape != look.shape)
+    let mut new_shape = unused.clone().filter(|look| {
+        requested.shape.is_some() || taken.values().all(|other| other.shape != look.shape)
     });
     let best = new_shape
         .clone()
-        .find(|look| wish.class.is_some() || taken.values().all(|other| other.class != look.class))
+        .find(|look| {
+            requested.class.is_some() || taken.values().all(|other| other.class != look.class)
+        })
         .or_else(|| new_shape.next());
-    *best.or_else(|| free.next()).unwrap_or(&pairs[0])
+    *best.or_else(|| unused.next()).unwrap_or(&pairs[0])
 }
 
 /// Warns if the settings make a role look like another.
@@ -269,17 +271,21 @@ fn warn_if_alike(
     looks: &BTreeMap<String, Look>,
     diagnostics: &mut Diagnostics,
 ) {
-    for (nth, role) in settings.iter().enumerate() {
+    for (index, role) in settings.iter().enumerate() {
         let name = &role.role.value;
         let Some(look) = looks.get(name) else {
             continue;
         };
 
         // Of two roles with settings, only the later one gets a warning.
-        let is_earlier = |other: &str| settings[..nth].iter().any(|one| one.role.value == other);
+        let is_earlier = |other: &str| {
+            settings[..index]
+                .iter()
+                .any(|earlier| earlier.role.value == other)
+        };
         let mut others = looks
             .iter()
-            .filter(|(other, has)| *other != name && *has == look);
+            .filter(|(other, other_look)| *other != name && *other_look == look);
 
         if let Some((other, _)) = others.find(|(other, _)| !is_earlier(other)) {
             let message = format!("`{name}` and `{other}` look the same");
@@ -314,25 +320,25 @@ fn shape_named(shape: &Placed<String>, diagnostics: &mut Diagnostics) -> Option<
 }
 
 /// Returns how far to move the initial down from the centre of the shape, so that it looks centred.
-pub fn initial_shift(look: Look, r: i32) -> i32 {
+pub fn initial_shift(look: Look, radius: i32) -> i32 {
     match look.shape {
-        Shape::Drum => r * 22 / 100,
+        Shape::Drum => radius * 22 / 100,
         _ => 0,
     }
 }
 
 /// Draws the shape of a look, centred on (0, 0).
-pub fn shape(look: Look, r: i32) -> Element {
+pub fn shape(look: Look, radius: i32) -> Element {
     // The corners of polygons are in percent of the radius.
     let points: &[(i32, i32)] = match look.shape {
-        Shape::Disc => return Circle::new().set("r", r).into(),
-        Shape::Square => return square(r * 88 / 100, r / 6).into(),
+        Shape::Disc => return Circle::new().set("r", radius).into(),
+        Shape::Square => return square(radius * 88 / 100, radius / 6).into(),
         Shape::Frame => {
-            let inner = square(r * 72 / 100, r / 10).set("class", "inset");
-            let outer = square(r * 94 / 100, r / 6);
+            let inner = square(radius * 72 / 100, radius / 10).set("class", "inset");
+            let outer = square(radius * 94 / 100, radius / 6);
             return Group::new().add(outer).add(inner).into();
         }
-        Shape::Drum => return drum(r).into(),
+        Shape::Drum => return drum(radius).into(),
         Shape::Arrow => &[(-90, -84), (40, -84), (104, 0), (40, 84), (-90, 84)],
         Shape::Hexagon => &[
             (-54, -94),
@@ -347,24 +353,24 @@ pub fn shape(look: Look, r: i32) -> Element {
 
     let points = points
         .iter()
-        .map(|(x, y)| format!("{},{}", x * r / 100, y * r / 100))
+        .map(|(x, y)| format!("{},{}", x * radius / 100, y * radius / 100))
         .collect::<Vec<_>>()
         .join(" ");
     Polygon::new().set("points", points).into()
 }
 
-fn square(half: i32, corner: i32) -> Rectangle {
+fn square(half_side: i32, corner_radius: i32) -> Rectangle {
     Rectangle::new()
-        .set("x", -half)
-        .set("y", -half)
-        .set("width", 2 * half)
-        .set("height", 2 * half)
-        .set("rx", corner)
+        .set("x", -half_side)
+        .set("y", -half_side)
+        .set("width", 2 * half_side)
+        .set("height", 2 * half_side)
+        .set("rx", corner_radius)
 }
 
 /// Draws a cylinder, the usual symbol for storage.
-fn drum(r: i32) -> Group {
-    let (w, top, lid) = (r * 88 / 100, r * 66 / 100, r * 26 / 100);
+fn drum(radius: i32) -> Group {
+    let (w, top, lid) = (radius * 88 / 100, radius * 66 / 100, radius * 26 / 100);
     let (left, wide) = (-w, 2 * w);
     let ring = format!("M{left} {}a{w} {lid} 0 0 0 {wide} 0", -top);
     let body = format!(
@@ -417,10 +423,10 @@ mod tests {
             "tail",
         ];
         let all = looks(&names);
-        for (nth, name) in names.iter().enumerate() {
+        for (index, name) in names.iter().enumerate() {
             let look = all.get(name);
             assert!(
-                names[..nth].iter().all(|other| all.get(other) != look),
+                names[..index].iter().all(|other| all.get(other) != look),
                 "{name}: {look:?}"
             );
         }
@@ -445,8 +451,8 @@ mod tests {
             "judge",
         ];
         let all = looks(&names);
-        for (nth, name) in names.iter().enumerate() {
-            for other in &names[..nth] {
+        for (index, name) in names.iter().enumerate() {
+            for other in &names[..index] {
                 let (one, other) = (all.get(name), all.get(other));
                 assert!(
                     one.class != other.class && one.shape != other.shape,

@@ -14,19 +14,19 @@ impl Width {
     }
 
     /// Returns the width in units when set in bold.
-    pub fn bold(self, size: i32) -> i32 {
-        part(self.0, size)
+    pub fn bold(self, font_size: i32) -> i32 {
+        part(self.0, font_size)
     }
 
     /// Returns the width in units when set in regular weight, estimated as 89 % of bold.
-    pub fn regular(self, size: i32) -> i32 {
-        part(self.bold(size).into(), 89)
+    pub fn regular(self, font_size: i32) -> i32 {
+        part(self.bold(font_size).into(), 89)
     }
 }
 
 /// Returns `percent` of a length, rounded up so that text never gets less space than it needs.
-fn part(length: i64, hundredths: i32) -> i32 {
-    i32::try_from((length * i64::from(hundredths) + 99) / 100).unwrap_or(i32::MAX)
+fn part(length: i64, percent: i32) -> i32 {
+    i32::try_from((length * i64::from(percent) + 99) / 100).unwrap_or(i32::MAX)
 }
 
 /// The widths of the words of a text, from which its line breaks follow at any font size.
@@ -40,17 +40,19 @@ impl WordWidths {
     }
 
     /// Returns the number of lines that [`wrap_text`] would produce.
-    pub fn n_lines(&self, size: i32, width_max: i32) -> usize {
-        self.breaks(size, width_max).filter(|is| *is).count()
+    pub fn n_lines(&self, font_size: i32, width_max: i32) -> usize {
+        self.breaks(font_size, width_max)
+            .filter(|starts_line| *starts_line)
+            .count()
     }
 
     /// Wraps greedily, and yields for each word whether it begins a line.
-    fn breaks(&self, size: i32, width_max: i32) -> impl Iterator<Item = bool> {
+    fn breaks(&self, font_size: i32, width_max: i32) -> impl Iterator<Item = bool> {
         let mut line: Option<Width> = None;
 
         self.0.iter().map(move |word| {
             let longer = line.map(|line| Width(line.0 + advance(' ') + word.0));
-            let longer = longer.filter(|line| line.bold(size) <= width_max);
+            let longer = longer.filter(|line| line.bold(font_size) <= width_max);
             line = longer.or(Some(*word));
             longer.is_none()
         })
@@ -58,21 +60,24 @@ impl WordWidths {
 }
 
 /// Returns the width of `text` in units when set in bold.
-pub fn bold(text: &str, size: i32) -> i32 {
-    Width::of(text).bold(size)
+pub fn bold(text: &str, font_size: i32) -> i32 {
+    Width::of(text).bold(font_size)
 }
 
 /// Returns the width of `text` in units when set in regular weight.
-pub fn regular(text: &str, size: i32) -> i32 {
-    Width::of(text).regular(size)
+pub fn regular(text: &str, font_size: i32) -> i32 {
+    Width::of(text).regular(font_size)
 }
 
 /// Breaks `text` at spaces into lines no wider than `width_max`. A longer word gets its own line.
-pub fn wrap(text: &str, size: i32, width_max: i32) -> Vec<String> {
+pub fn wrap(text: &str, font_size: i32, width_max: i32) -> Vec<String> {
     let widths = WordWidths::of(text);
     let mut lines: Vec<String> = Vec::new();
 
-    for (word, breaks) in text.split_whitespace().zip(widths.breaks(size, width_max)) {
+    for (word, breaks) in text
+        .split_whitespace()
+        .zip(widths.breaks(font_size, width_max))
+    {
         match lines.last_mut() {
             Some(line) if !breaks => line.extend([" ", word]),
             _ => lines.push(word.to_string()),

@@ -82,9 +82,9 @@ pub struct Place {
 impl Place {
     /// Returns `text`, or only its first letter if there is no room for more.
     pub fn label(&self, text: &str) -> String {
-        let letters = text.chars();
+        let chars = text.chars();
         let count = if self.is_short { 1 } else { usize::MAX };
-        letters.take(count).collect()
+        chars.take(count).collect()
     }
 }
 
@@ -94,83 +94,87 @@ pub fn places(messages: &[Message], space: &Space<'_>) -> (Vec<Place>, i32) {
     for scale in SCALES {
         let choices: Vec<_> = messages
             .iter()
-            .map(|it| choices(it, space, scale))
+            .map(|message| choices(message, space, scale))
             .collect();
 
         for is_reversed in [false, true] {
-            let (faults, places) = placed(messages, &choices, is_reversed);
-            if faults == 0 {
-                return (places, scale);
+            let (n_misfits, placements) = placed(messages, &choices, is_reversed);
+            if n_misfits == 0 {
+                return (placements, scale);
             }
 
-            if best.as_ref().is_none_or(|(least, ..)| faults < *least) {
-                best = Some((faults, places, scale));
+            if best.as_ref().is_none_or(|(fewest, ..)| n_misfits < *fewest) {
+                best = Some((n_misfits, placements, scale));
             }
         }
     }
 
-    let (_, places, scale) = best.expect("there is a scale");
-    (places, scale)
+    let (_, placements, scale) = best.expect("there is a scale");
+    (placements, scale)
 }
 
 /// Moves each message to its cheapest position given the others, in the order of sending or the
 /// reverse, until nothing changes. Also returns how many overlap, are out of order or are
 /// abbreviated.
-fn placed(messages: &[Message], choices: &[Vec<Place>], is_reversed: bool) -> (usize, Vec<Place>) {
-    let mut places: Vec<Option<Place>> = vec![None; messages.len()];
+fn placed(
+    messages: &[Message],
+    candidates: &[Vec<Place>],
+    is_reversed: bool,
+) -> (usize, Vec<Place>) {
+    let mut placements: Vec<Option<Place>> = vec![None; messages.len()];
 
-    let mut faults = 0;
+    let mut n_misfits = 0;
     for _ in 0..PASSES {
-        let before = places.clone();
-        faults = 0;
+        let before = placements.clone();
+        n_misfits = 0;
 
-        for nth in 0..messages.len() {
-            let one = if is_reversed {
-                messages.len() - 1 - nth
+        for turn in 0..messages.len() {
+            let index = if is_reversed {
+                messages.len() - 1 - turn
             } else {
-                nth
+                turn
             };
 
-            let choices = &choices[one];
-            let mut least = f64::INFINITY;
-            let mut best = choices[0];
-            for place in choices {
+            let candidates = &candidates[index];
+            let mut best_cost = f64::INFINITY;
+            let mut best = candidates[0];
+            for candidate in candidates {
                 // Candidates are sorted, and other messages only add to the cost.
-                if place.cost >= least {
+                if candidate.cost >= best_cost {
                     break;
                 }
-                let cost = cost_among(messages, &places, one, place, least);
-                if cost < least {
-                    (least, best) = (cost, *place);
+                let cost = cost_among(messages, &placements, index, candidate, best_cost);
+                if cost < best_cost {
+                    (best_cost, best) = (cost, *candidate);
                 }
             }
 
-            faults += usize::from(least >= COVERS || best.is_short);
-            places[one] = Some(best);
+            n_misfits += usize::from(best_cost >= COVERS || best.is_short);
+            placements[index] = Some(best);
         }
 
-        if places == before {
+        if placements == before {
             break;
         }
     }
-    (faults, places.into_iter().flatten().collect())
+    (n_misfits, placements.into_iter().flatten().collect())
 }
 
 /// Returns all candidate positions of a message, cheapest first. It is abbreviated only if its full
 /// size fits nowhere.
-fn choices(message: &Message, space: &Space<'_>, scale: i32) -> Vec<Place> {
+fn choices(message: &Message, space: &Space<'_>, scale_percent: i32) -> Vec<Place> {
     let size = Size {
-        width: message.size.width * scale / 100,
-        height: message.size.height * scale / 100,
+        width: message.size.width * scale_percent / 100,
+        height: message.size.height * scale_percent / 100,
     };
-    let short = space.arrangement.letters.name() * SHORT / 100;
-    let short = Size {
-        width: short,
-        height: short,
+    let abbreviated = space.arrangement.letters.name() * SHORT / 100;
+    let abbreviated = Size {
+        width: abbreviated,
+        height: abbreviated,
     };
 
-    for (size, is_short) in [(size, false), (short, true)] {
-        let mut free = free_places(message, space, size, is_short);
+    for (size, is_abbreviated) in [(size, false), (abbreviated, true)] {
+        let mut free = free_places(message, space, size, is_abbreviated);
         if !free.is_empty() {
             free.sort_by(|a, b| a.cost.total_cmp(&b.cost));
             return free;
@@ -178,7 +182,7 @@ fn choices(message: &Message, space: &Space<'_>, scale: i32) -> Vec<Place> {
     }
 
     // Nothing fits anywhere.
-    let area = Area::around(along(&message.line, 0.5), short);
+    let area = Area::around(along(&message.line, 0.5), abbreviated);
     vec![Place {
         area,
         part: 0.5,
@@ -191,20 +195,25 @@ fn choices(message: &Message, space: &Space<'_>, scale: i32) -> Vec<Place> {
 
 /// Returns the positions on and beside the line of a message at which it covers no actor and no
 /// name, each with its cost.
-fn free_places(message: &Message, space: &Space<'_>, size: Size, is_short: bool) -> Vec<Place> {
-    let parts = (0..=STEPS).map(|nth| f64::from(nth) / f64::from(STEPS));
-    let points: Vec<(f64, Point)> = parts
-        .map(|part| (part, along(&message.line, part)))
+fn free_places(
+    message: &Message,
+    space: &Space<'_>,
+    size: Size,
+    is_abbreviated: bool,
+) -> Vec<Place> {
+    let fractions = (0..=STEPS).map(|index| f64::from(index) / f64::from(STEPS));
+    let points: Vec<(f64, Point)> = fractions
+        .map(|fraction| (fraction, along(&message.line, fraction)))
         .collect();
 
     let pieces = points.split(|(_, point)| !space.is_free(Area::around(*point, size)));
     let longest = pieces.max_by_key(|piece| piece.len()).unwrap_or_default();
-    let open = match longest {
+    let free_range = match longest {
         [] => (0.5, 0.5),
         [(first, _), ..] => (*first, longest[longest.len() - 1].0),
     };
 
-    let best = open.0 + (open.1 - open.0) * message.wish;
+    let preferred = free_range.0 + (free_range.1 - free_range.0) * message.wish;
 
     let (from, to) = message.ends;
     let ends = (from.min(to), from.max(to));
@@ -219,11 +228,11 @@ fn free_places(message: &Message, space: &Space<'_>, size: Size, is_short: bool)
     let own: Vec<&[Point]> = message.line.windows(2).collect();
     let (start, end) = (message.line[0], message.line[message.line.len() - 1]);
 
-    let mut places = Vec::new();
-    for (part, Point { x, y }) in points {
+    let mut placements = Vec::new();
+    for (fraction, Point { x, y }) in points {
         for (right, down) in ASIDE {
-            let place = point(x + right * size.width / 2, y + down * size.height / 2);
-            let area = Area::around(place, size);
+            let centre = point(x + right * size.width / 2, y + down * size.height / 2);
+            let area = Area::around(centre, size);
             if !space.is_free(area) {
                 continue;
             }
@@ -231,7 +240,7 @@ fn free_places(message: &Message, space: &Space<'_>, size: Size, is_short: bool)
             // It must be clear to which line the message belongs.
             let own = distance(&own, area);
             let other = distance(&others, area);
-            let near = if other < own - STRAYS_FROM {
+            let ambiguity = if other < own - STRAYS_FROM {
                 STRAYS
             } else {
                 (1.0 - other / f64::from(space.arrangement.letters.name())).max(0.0)
@@ -239,36 +248,36 @@ fn free_places(message: &Message, space: &Space<'_>, size: Size, is_short: bool)
 
             // Leaving the line costs as much as being off by three quarters of its length.
             let aside = 1.5 * f64::from(right.abs() + down.abs());
-            let cost = 2.0 * (part - best).abs() + aside + near;
-            let ahead =
+            let cost = 2.0 * (fraction - preferred).abs() + aside + ambiguity;
+            let progress =
                 (area.x - start.x) * (end.x - start.x) + (area.y - start.y) * (end.y - start.y);
-            places.push(Place {
+            placements.push(Place {
                 area,
-                part,
-                open,
-                is_short,
-                ahead: f64::from(ahead),
+                part: fraction,
+                open: free_range,
+                is_short: is_abbreviated,
+                ahead: f64::from(progress),
                 cost,
             });
         }
     }
-    places
+    placements
 }
 
 impl Space<'_> {
     /// Whether a message with this rectangle is within the bounds and covers no actor or name.
-    pub fn is_free(&self, area: Area) -> bool {
+    pub fn is_free(&self, rect: Area) -> bool {
         let mut actors = self.actors.iter();
         let mut names = self.names.iter();
-        self.frame.contains(area)
-            && !actors.any(|actor| area.meets(*actor, CLEAR - 1))
-            && !names.any(|name| area.meets(*name, AIR))
+        self.frame.contains(rect)
+            && !actors.any(|actor| rect.meets(*actor, CLEAR - 1))
+            && !names.any(|name| rect.meets(*name, AIR))
     }
 
     /// Returns the line from one actor to another, and whether the picture always shows it. Authors
     /// may leave out lines, and the loop of an actor that sends to itself is only shown while it
     /// does.
-    pub fn line(&self, from: Actor, to: Actor, wide: i32) -> (Line, bool) {
+    pub fn line(&self, from: Actor, to: Actor, message_width: i32) -> (Line, bool) {
         let ends = (from.min(to), from.max(to));
         let mut lines = self.arrangement.connections.iter();
 
@@ -283,37 +292,37 @@ impl Space<'_> {
         let a = self.arrangement.body(from);
         let b = self.arrangement.body(to);
         if from == to {
-            return (self.own_loop(a, wide), false);
+            return (self.own_loop(a, message_width), false);
         }
         (vec![a.centre(), b.centre()], false)
     }
 
     /// Routes the loop for messages from an actor to itself. It prefers the outer side, even if the
     /// loop is then only just long enough for the message.
-    fn own_loop(&self, body: Area, wide: i32) -> Line {
-        let letter = self.arrangement.letters.name();
+    fn own_loop(&self, body: Area, message_width: i32) -> Line {
+        let font_size = self.arrangement.letters.name();
         let outwards = if body.x < 0 { -1 } else { 1 };
-        let least = CLEAR + wide / 2;
+        let length_min = CLEAR + message_width / 2;
 
         // The candidates: a direction, the length of the loop, and the width that must be free at
         // its far end.
         let sides = [outwards, -outwards].into_iter().flat_map(|side| {
             [
-                (point(side, 0), letter * 7 / 2, 5 * letter),
-                (point(side, 0), least, wide),
-                (point(0, side * -outwards), letter * 9 / 5, 5 * letter),
+                (point(side, 0), font_size * 7 / 2, 5 * font_size),
+                (point(side, 0), length_min, message_width),
+                (point(0, side * -outwards), font_size * 9 / 5, 5 * font_size),
             ]
         });
 
         let loops: Vec<(Point, Point, Area)> = sides
-            .map(|(side, long, needs)| {
+            .map(|(side, loop_length, free_width)| {
                 let x = body.x + side.x * body.width / 2;
                 let y = body.y + side.y * body.height / 2;
                 let far = Area {
-                    x: x + side.x * long,
-                    y: y + side.y * long,
-                    width: needs,
-                    height: 2 * letter,
+                    x: x + side.x * loop_length,
+                    y: y + side.y * loop_length,
+                    width: free_width,
+                    height: 2 * font_size,
                 };
                 (side, point(x, y), far)
             })
@@ -321,20 +330,20 @@ impl Space<'_> {
         let free = loops.iter().find(|(.., far)| self.is_free(*far));
         let (side, edge, far) = *free.unwrap_or(&loops[0]);
 
-        let aside = |from: Point, sign: i32| {
+        let shifted = |from: Point, sign: i32| {
             if side.y == 0 {
-                point(from.x, from.y + sign * side.x * letter)
+                point(from.x, from.y + sign * side.x * font_size)
             } else {
                 // Above or below an actor, it is beside the line to the next one.
-                point(body.x + (2 + sign * side.y) * letter, from.y)
+                point(body.x + (2 + sign * side.y) * font_size, from.y)
             }
         };
         let far = far.centre();
         vec![
-            aside(edge, -1),
-            aside(far, -1),
-            aside(far, 1),
-            aside(edge, 1),
+            shifted(edge, -1),
+            shifted(far, -1),
+            shifted(far, 1),
+            shifted(edge, 1),
         ]
     }
 }
@@ -343,16 +352,16 @@ impl Space<'_> {
 /// adding once it reaches `cutoff`.
 fn cost_among(
     messages: &[Message],
-    places: &[Option<Place>],
-    one: usize,
-    place: &Place,
-    enough: f64,
+    placements: &[Option<Place>],
+    index: usize,
+    candidate: &Place,
+    cutoff: f64,
 ) -> f64 {
-    let Message { ends, time, .. } = &messages[one];
-    let mut cost = place.cost;
+    let Message { ends, time, .. } = &messages[index];
+    let mut cost = candidate.cost;
 
-    for (other, its) in places.iter().enumerate() {
-        let Some(its) = its.as_ref().filter(|_| other != one && cost < enough) else {
+    for (other, theirs) in placements.iter().enumerate() {
+        let Some(theirs) = theirs.as_ref().filter(|_| other != index && cost < cutoff) else {
             continue;
         };
 
@@ -363,19 +372,19 @@ fn cost_among(
             continue;
         }
 
-        let (a, b) = (place.area, its.area);
+        let (a, b) = (candidate.area, theirs.area);
         if a.meets(b, AIR) {
             // Larger overlaps cost up to three times as much, so that a crowd still spreads out.
             let across = (a.width + b.width) / 2 + AIR - (a.x - b.x).abs();
             let down = (a.height + b.height) / 2 + AIR - (a.y - b.y).abs();
-            let part = |of: i32, all: i32| (f64::from(of) / f64::from(all)).min(1.0);
-            cost += COVERS * (1.0 + 2.0 * part(across, a.width) * part(down, a.height));
+            let ratio = |overlap: i32, whole: i32| (f64::from(overlap) / f64::from(whole)).min(1.0);
+            cost += COVERS * (1.0 + 2.0 * ratio(across, a.width) * ratio(down, a.height));
         }
 
-        let overtakes = if other < one {
-            its.ahead <= place.ahead
+        let overtakes = if other < index {
+            theirs.ahead <= candidate.ahead
         } else {
-            its.ahead >= place.ahead
+            theirs.ahead >= candidate.ahead
         };
         if message.ends == *ends && overtakes {
             cost += OVERTAKES;
@@ -385,17 +394,21 @@ fn cost_among(
 }
 
 /// Returns the point at a fraction (0 to 1) of the length of a line.
-pub fn along(line: &[Point], part: f64) -> Point {
-    let mut left = part * length(line);
+pub fn along(line: &[Point], fraction: f64) -> Point {
+    let mut remaining = fraction * length(line);
 
     for ends in line.windows(2) {
-        let long = length(ends);
-        if left <= long && long > 0.0 {
-            let on =
-                |from: i32, to: i32| from + (f64::from(to - from) * left / long).round() as i32;
-            return point(on(ends[0].x, ends[1].x), on(ends[0].y, ends[1].y));
+        let segment_length = length(ends);
+        if remaining <= segment_length && segment_length > 0.0 {
+            let interpolate = |from: i32, to: i32| {
+                from + (f64::from(to - from) * remaining / segment_length).round() as i32
+            };
+            return point(
+                interpolate(ends[0].x, ends[1].x),
+                interpolate(ends[0].y, ends[1].y),
+            );
         }
-        left -= long;
+        remaining -= segment_length;
     }
 
     line[line.len() - 1]
@@ -412,32 +425,32 @@ fn length(line: &[Point]) -> f64 {
 }
 
 /// Returns the start of a line, up to a fraction (0 to 1) of its length.
-pub fn until(line: &[Point], part: f64) -> Line {
-    let mut way = Vec::new();
+pub fn until(line: &[Point], fraction: f64) -> Line {
+    let mut corners = Vec::new();
 
-    for (nth, corner) in line.iter().enumerate() {
-        if length(&line[..=nth]) >= part * length(line) {
+    for (index, corner) in line.iter().enumerate() {
+        if length(&line[..=index]) >= fraction * length(line) {
             break;
         }
-        way.push(*corner);
+        corners.push(*corner);
     }
 
-    way.push(along(line, part));
-    way
+    corners.push(along(line, fraction));
+    corners
 }
 
 /// Returns the distance from the centre of `rect` to the nearest of these segments.
-fn distance(pieces: &[&[Point]], area: Area) -> f64 {
-    let squares = pieces.iter().map(|ends| {
+fn distance(segments: &[&[Point]], rect: Area) -> f64 {
+    let squares = segments.iter().map(|ends| {
         let dx = f64::from(ends[1].x - ends[0].x);
         let dy = f64::from(ends[1].y - ends[0].y);
-        let right = f64::from(area.x - ends[0].x);
-        let down = f64::from(area.y - ends[0].y);
+        let right = f64::from(rect.x - ends[0].x);
+        let down = f64::from(rect.y - ends[0].y);
 
         // Projects the centre onto the segment. `max` guards against a segment of length 0.
-        let part = (right * dx + down * dy) / (dx * dx + dy * dy).max(1.0);
-        let part = part.clamp(0.0, 1.0);
-        let (right, down) = (right - dx * part, down - dy * part);
+        let fraction = (right * dx + down * dy) / (dx * dx + dy * dy).max(1.0);
+        let fraction = fraction.clamp(0.0, 1.0);
+        let (right, down) = (right - dx * fraction, down - dy * fraction);
         right * right + down * down
     });
     squares.fold(f64::MAX, f64::min).sqrt()

@@ -167,8 +167,8 @@ pub fn frames(scene: &Scene, looks: &Looks, frames: &[KeyFrame]) -> Vec<String> 
     };
 
     // A single frame is printed below the picture of its slide, and so has the same layout.
-    let room = if frames.len() == 1 { WIDE } else { FRAME };
-    let arrangement = layout::arrange(&first.scene, room);
+    let viewport = if frames.len() == 1 { WIDE } else { FRAME };
+    let arrangement = layout::arrange(&first.scene, viewport);
     let backdrop = &mut Backdrop::of(scene, looks, &arrangement, used(&arrangement));
 
     frames
@@ -218,18 +218,22 @@ impl<'a> Backdrop<'a> {
 
     /// Draws an actor at its position, or reuses its markup if it has not changed.
     fn figure(&mut self, scene: &Scene, looks: &Looks, actor: Actor) -> Blob {
-        let pose = Pose {
+        let appearance = Pose {
             is_dead: scene.dead.contains(&actor),
             is_isolated: scene.isolated.contains(&actor),
             registers: scene.registers.get(&actor).cloned(),
         };
-        if let Some((_, figure)) = self.figures.get(&actor).filter(|(last, _)| *last == pose) {
+        if let Some((_, figure)) = self
+            .figures
+            .get(&actor)
+            .filter(|(last, _)| *last == appearance)
+        {
             return figure.clone();
         }
 
         let figure = placed(scene, looks, self.arrangement, actor);
         let figure = Blob::new(unstyled::markup(&figure, looks));
-        self.figures.insert(actor, (pose, figure.clone()));
+        self.figures.insert(actor, (appearance, figure.clone()));
         figure
     }
 }
@@ -266,10 +270,10 @@ fn still(
 
 /// Returns the bounding box of everything in a picture, with a small margin.
 pub(super) fn used(arrangement: &Arrangement) -> Area {
-    let letters = arrangement.letters;
+    let font = arrangement.letters;
     let size = Size {
-        width: letters.value,
-        height: letters.value,
+        width: font.value,
+        height: font.value,
     };
 
     let corners = arrangement
@@ -291,15 +295,15 @@ pub(super) fn used(arrangement: &Arrangement) -> Area {
 
     if arrangement.names.len() > 1 {
         for name in &arrangement.names {
-            top = top.min(name.y - letters.part(60));
-            bottom = bottom.max(name.y + letters.part(60));
+            top = top.min(name.y - font.part(60));
+            bottom = bottom.max(name.y + font.part(60));
         }
     }
 
-    let air = letters.part(40);
+    let margin = font.part(40);
     Area::between(
-        point(all.left() - air, top - air),
-        point(all.right() + air, bottom + air),
+        point(all.left() - margin, top - margin),
+        point(all.right() + margin, bottom + margin),
     )
 }
 
@@ -374,23 +378,23 @@ fn places_of_names(scene: &Scene, arrangement: &Arrangement) -> Vec<Area> {
     }
     let size = arrangement.letters.name();
 
-    let mut places = Vec::new();
-    for ((role, number), name) in scene.cast.roles.iter().zip(&arrangement.names) {
-        let width = measure::bold(&describe::role_name(scene, role, *number), size);
+    let mut rects = Vec::new();
+    for ((role, n_actors), name) in scene.cast.roles.iter().zip(&arrangement.names) {
+        let width = measure::bold(&describe::role_name(scene, role, *n_actors), size);
         // With roles in rows, this is where the name begins.
         let x = if arrangement.is_tall {
             name.x + width / 2
         } else {
             name.x
         };
-        places.push(Area {
+        rects.push(Area {
             x,
             y: name.y,
             width,
             height: size,
         });
     }
-    places
+    rects
 }
 
 /// Draws the name of each role once, above its actors.
@@ -402,10 +406,10 @@ pub(super) fn names(scene: &Scene, looks: &Looks, arrangement: &Arrangement) -> 
         return group;
     }
 
-    for ((role, number), place) in scene.cast.roles.iter().zip(&arrangement.names) {
-        let text = Text::new(describe::role_name(scene, role, *number))
+    for ((role, n_actors), position) in scene.cast.roles.iter().zip(&arrangement.names) {
+        let text = Text::new(describe::role_name(scene, role, *n_actors))
             .set("class", looks.get(role).class)
-            .set("transform", place.translate())
+            .set("transform", position.translate())
             .set("dy", ".35em");
         group = group.add(text);
     }
@@ -444,14 +448,14 @@ fn messages(scene: &Scene, looks: &Looks, flights: &[Flight], arrangement: &Arra
         .iter()
         .map(|flight| message(flight, &space))
         .collect();
-    let (places, scale) = rest::places(&resting, &space);
+    let (placements, scale) = rest::places(&resting, &space);
 
     let mut arrows = Group::new();
     let mut pills = Group::new();
-    for ((flight, Message { line, .. }), place) in others.iter().zip(&resting).zip(&places) {
+    for ((flight, Message { line, .. }), place) in others.iter().zip(&resting).zip(&placements) {
         let class = looks.of_actor(&scene.cast, flight.from).class;
-        let way = until(line, place.part);
-        arrows = arrows.add(arrow(&format!("{class} arrow short"), &way));
+        let travelled = until(line, place.part);
+        arrows = arrows.add(arrow(&format!("{class} arrow short"), &travelled));
 
         let label = place.label(&label(flight));
         let state = if flight.fate == Fate::Lost {
@@ -463,7 +467,7 @@ fn messages(scene: &Scene, looks: &Looks, flights: &[Flight], arrangement: &Arra
         pills = pills.add(pill.set("data-state", state));
     }
 
-    let mut taken: Vec<Area> = places.iter().map(|place| place.area).collect();
+    let mut taken: Vec<Area> = placements.iter().map(|place| place.area).collect();
 
     for flight in arrived {
         let class = looks.of_actor(&scene.cast, flight.from).class;
@@ -481,8 +485,12 @@ fn messages(scene: &Scene, looks: &Looks, flights: &[Flight], arrangement: &Arra
 
 /// Describes a message for placement. It prefers the middle of its line.
 fn message(flight: &Flight, space: &Space<'_>) -> Message {
-    let Arrangement { letters, lines, .. } = *space.arrangement;
-    let size = connection::pill(&label(flight), letters, lines);
+    let Arrangement {
+        letters: font,
+        lines,
+        ..
+    } = *space.arrangement;
+    let size = connection::pill(&label(flight), font, lines);
     Message {
         ends: (flight.from, flight.to),
         line: space.line(flight.from, flight.to, size.width).0,
@@ -509,12 +517,12 @@ fn arrow(class: &str, line: &[Point]) -> Path {
 /// Finds a position for the label of a message that has arrived: near the middle of its line, or
 /// above or below it, where it covers nothing.
 fn free_place(line: &[Point], size: Size, space: &Space<'_>, taken: &[Area]) -> Option<Area> {
-    for aside in [0, -1, 1, -2, 2] {
-        for part in [0.4, 0.5, 0.3, 0.6, 0.2, 0.7, 0.1, 0.8, 0.0, 0.9] {
-            let Point { x, y } = along(line, part);
-            let place = Area::around(point(x, y + aside * size.height * 3 / 4), size);
-            if space.is_free(place) && !taken.iter().any(|one| place.meets(*one, 2)) {
-                return Some(place);
+    for row_offset in [0, -1, 1, -2, 2] {
+        for fraction in [0.4, 0.5, 0.3, 0.6, 0.2, 0.7, 0.1, 0.8, 0.0, 0.9] {
+            let Point { x, y } = along(line, fraction);
+            let rect = Area::around(point(x, y + row_offset * size.height * 3 / 4), size);
+            if space.is_free(rect) && !taken.iter().any(|other| rect.meets(*other, 2)) {
+                return Some(rect);
             }
         }
     }
@@ -526,27 +534,27 @@ fn free_place(line: &[Point], size: Size, space: &Space<'_>, taken: &[Area]) -> 
 pub(super) fn pill(
     label: &str,
     class: &str,
-    place: Area,
+    rect: Area,
     scale: i32,
     arrangement: &Arrangement,
 ) -> Group {
     let panel = Rectangle::new()
-        .set("x", -place.width / 2)
-        .set("y", -place.height / 2)
-        .set("width", place.width)
-        .set("height", place.height)
+        .set("x", -rect.width / 2)
+        .set("y", -rect.height / 2)
+        .set("width", rect.width)
+        .set("height", rect.height)
         .set("rx", arrangement.letters.part(75));
     let mut group = Group::new()
         .set("class", format!("{class} pill"))
         .set("data-message", "")
-        .set("transform", place.centre().translate())
+        .set("transform", rect.centre().translate())
         .add(panel);
 
     let lines = connection::lines(label, arrangement.lines);
     let step = arrangement.letters.name() * 6 / 5;
     let count = i32::try_from(lines.len()).expect("one or two");
-    for (nth, line) in (0..).zip(lines) {
-        let y = (2 * nth + 1 - count) * step / 2;
+    for (index, line) in (0..).zip(lines) {
+        let y = (2 * index + 1 - count) * step / 2;
         let mut text = Text::new(line).set("y", y).set("dy", ".35em");
         // Only the text is scaled, to `scale` percent, because `rect` already has the scaled size.
         if scale != 100 {
@@ -564,10 +572,10 @@ fn least(arrangement: &Arrangement) -> Size {
     let badges = arrangement.cards.iter().map(|card| card.radius * 25 / 30);
     let smallest = badges.fold(arrangement.letters.name(), i32::min).max(1);
 
-    let needs = |size: i32| (size * LETTERS_MIN + smallest - 1) / smallest;
+    let scale_up = |size: i32| (size * LETTERS_MIN + smallest - 1) / smallest;
     Size {
-        width: needs(arrangement.size.width),
-        height: needs(arrangement.size.height),
+        width: scale_up(arrangement.size.width),
+        height: scale_up(arrangement.size.height),
     }
 }
 
@@ -583,12 +591,12 @@ fn style(scene: &Scene, arrangement: &Arrangement) -> String {
     // A browser fits the square view box to the shorter side of the available space.
     let Size { width, height } = arrangement.size;
     let zoom = number(f64::from(SQUARE) / f64::from(width.min(height)));
-    let letters = arrangement.letters;
+    let font = arrangement.letters;
     let mut style = format!(
         "{}.world{{--name:{}px;font-size:{}px;transform:scale({zoom})}}",
         size(arrangement),
-        letters.name(),
-        letters.value
+        font.name(),
+        font.value
     );
 
     let anchor = if arrangement.is_tall {
@@ -598,28 +606,32 @@ fn style(scene: &Scene, arrangement: &Arrangement) -> String {
     };
     style.push_str(&format!(".roles text{{text-anchor:{anchor}}}"));
 
-    for (nth, name) in (1..).zip(&arrangement.names) {
-        let at = css_translate(*name);
-        style.push_str(&format!(".roles :nth-child({nth}){{transform:{at}}}"));
+    for (index, name) in (1..).zip(&arrangement.names) {
+        let translation = css_translate(*name);
+        style.push_str(&format!(
+            ".roles :nth-child({index}){{transform:{translation}}}"
+        ));
     }
 
     for (role, card) in arrangement.cards.iter().enumerate() {
         let name = &scene.cast.roles[role].0;
-        for (part, does) in card_rules(card, letters) {
-            style.push_str(&format!("[data-role={name}] {part}{{{does}}}"));
+        for (selector, declarations) in card_rules(card, font) {
+            style.push_str(&format!("[data-role={name}] {selector}{{{declarations}}}"));
         }
     }
 
     for (actor, area) in &arrangement.at {
         let name = scene.cast.name(*actor);
-        let at = css_translate(area.centre());
-        style.push_str(&format!("[data-actor=\"{name}\"]{{transform:{at}}}"));
+        let translation = css_translate(area.centre());
+        style.push_str(&format!(
+            "[data-actor=\"{name}\"]{{transform:{translation}}}"
+        ));
 
         let Some(says) = scene.says.get(actor) else {
             continue;
         };
 
-        let (bubble, tail) = figure::bubble_at(says, &arrangement.cards[actor.role], letters);
+        let (bubble, tail) = figure::bubble_at(says, &arrangement.cards[actor.role], font);
         let bubble = css_translate(bubble);
         let tail = tail
             .map(|to| format!("{} rotate(-90deg)", css_translate(to)))
@@ -634,27 +646,28 @@ fn style(scene: &Scene, arrangement: &Arrangement) -> String {
 }
 
 /// Returns a selector and its CSS declarations for each part of a card.
-fn card_rules(card: &Card, letters: Letters) -> Vec<(String, String)> {
+fn card_rules(card: &Card, font: Letters) -> Vec<(String, String)> {
     let mut rules = Vec::new();
-    for (part, more) in [(".panel", 0), (".ring", figure::RING)] {
-        let area = figure::outline(card, more);
+    for (selector, outset) in [(".panel", 0), (".ring", figure::RING)] {
+        let area = figure::outline(card, outset);
         let (x, y, width, height) = (area.left(), area.top(), area.width, area.height);
-        let corner = figure::corner(card, area, letters);
-        let does = format!("x:{x}px;y:{y}px;width:{width}px;height:{height}px;rx:{corner}px");
-        rules.push((part.to_string(), does));
+        let corner = figure::corner(card, area, font);
+        let declarations =
+            format!("x:{x}px;y:{y}px;width:{width}px;height:{height}px;rx:{corner}px");
+        rules.push((selector.to_string(), declarations));
     }
 
     let scale = number(f64::from(figure::scale(card)) / 100.0);
     let badge = format!("transform:{} scale({scale})", css_translate(card.badge));
     rules.push((".badge".to_string(), badge));
 
-    for (nth, slot) in card.slots.iter().enumerate() {
+    for (index, slot) in card.slots.iter().enumerate() {
         rules.push((
-            format!(".n{nth}"),
+            format!(".n{index}"),
             format!("transform:{}", css_translate(slot.name)),
         ));
         rules.push((
-            format!(".v{nth}"),
+            format!(".v{index}"),
             format!("transform:{}", css_translate(slot.value)),
         ));
     }

@@ -14,22 +14,22 @@ pub struct Colour {
 }
 
 /// Parses the custom properties of a theme, by name without the `--`.
-pub fn colours(theme: &str) -> BTreeMap<&str, Colour> {
+pub fn colours(css: &str) -> BTreeMap<&str, Colour> {
     let mut colours = BTreeMap::new();
-    for block in css::rules(theme).into_iter().filter_map(|rule| rule.block) {
+    for block in css::rules(css).into_iter().filter_map(|rule| rule.block) {
         for (name, value) in css::declarations(block) {
-            let Some(known) = name.strip_prefix("--") else {
+            let Some(bare_name) = name.strip_prefix("--") else {
                 continue;
             };
 
             // Both are slices of the theme, so the pointers give their offsets.
-            let start = name.as_ptr() as usize - theme.as_ptr() as usize;
-            let end = value.as_ptr() as usize + value.len() - theme.as_ptr() as usize;
+            let start = name.as_ptr() as usize - css.as_ptr() as usize;
+            let end = value.as_ptr() as usize + value.len() - css.as_ptr() as usize;
             let colour = Colour {
                 modes: modes(value),
                 at: start..end,
             };
-            colours.insert(known, colour);
+            colours.insert(bare_name, colour);
         }
     }
     colours
@@ -37,10 +37,10 @@ pub fn colours(theme: &str) -> BTreeMap<&str, Colour> {
 
 /// Resolves `light-dark()` in a CSS value, for light and for dark mode.
 pub fn modes(value: &str) -> [String; 2] {
-    let mode = |of: fn(&[String]) -> String| css::replaced(value, "light-dark", of);
+    let mode = |pick: fn(&[String]) -> String| css::replaced(value, "light-dark", pick);
     [
-        mode(|parts| parts[0].clone()),
-        mode(|parts| parts[parts.len() - 1].clone()),
+        mode(|arguments| arguments[0].clone()),
+        mode(|arguments| arguments[arguments.len() - 1].clone()),
     ]
 }
 

@@ -138,17 +138,17 @@ const ATTRIBUTES: &[(&str, &str, Attributes)] = &[
 /// Serializes a picture, without line breaks around text, which some browser engines render as
 /// spaces.
 pub fn markup(picture: &dyn Node, looks: &Looks) -> String {
-    let around = Around {
+    let root = Around {
         classes: &[],
         accent: None,
         is_hidden: false,
     };
-    let mut markup = Markup {
+    let mut writer = Markup {
         looks,
         text: String::new(),
     };
-    markup.add(picture, &around);
-    markup.text
+    writer.add(picture, &root);
+    writer.text
 }
 
 /// The state that an element inherits from its parent.
@@ -166,7 +166,7 @@ struct Markup<'a> {
 
 impl Markup<'_> {
     /// Writes an element or a text node.
-    fn add(&mut self, element: &dyn Node, around: &Around<'_>) {
+    fn add(&mut self, element: &dyn Node, parent: &Around<'_>) {
         let Some(own) = element.get_attributes() else {
             return write!(self.text, "{element}").expect("writing to memory cannot fail");
         };
@@ -187,12 +187,12 @@ impl Markup<'_> {
             classes
                 .iter()
                 .find_map(|class| looks.accent(class))
-                .or(around.accent)
+                .or(parent.accent)
         };
 
         // The contents of a hidden element need no fallback attributes.
-        if !around.is_hidden {
-            for (name, value) in painted(name, &classes, around.classes) {
+        if !parent.is_hidden {
+            for (name, value) in painted(name, &classes, parent.classes) {
                 let value = match value.strip_prefix("--") {
                     Some("accent") => accent,
                     Some(colour) => looks.light(colour),
@@ -215,16 +215,16 @@ impl Markup<'_> {
         }
 
         let is_hidden = attributes.iter().any(|(name, _)| *name == "display");
-        let inside = Around {
+        let context = Around {
             classes: &classes,
             accent,
-            is_hidden: around.is_hidden || is_hidden,
+            is_hidden: parent.is_hidden || is_hidden,
         };
-        self.add_all(element, &inside);
+        self.add_all(element, &context);
     }
 
     /// Finishes the start tag of an element, and writes its children and its end tag.
-    fn add_all(&mut self, element: &dyn Node, inside: &Around<'_>) {
+    fn add_all(&mut self, element: &dyn Node, context: &Around<'_>) {
         let name = element.get_name();
         let children = element.get_children().map_or(&[][..], Vec::as_slice);
         if children.is_empty() {
@@ -240,7 +240,7 @@ impl Markup<'_> {
             if has_lines {
                 self.text.push('\n');
             }
-            self.add(&**child, inside);
+            self.add(&**child, context);
         }
         if has_lines {
             self.text.push('\n');
@@ -251,7 +251,7 @@ impl Markup<'_> {
     /// Writes an attribute value, escaped.
     fn escape(&mut self, value: &str) {
         let mut from = 0;
-        for (at, byte) in value.bytes().enumerate() {
+        for (offset, byte) in value.bytes().enumerate() {
             let escaped = match byte {
                 b'&' => "&amp;",
                 b'<' => "&lt;",
@@ -260,8 +260,8 @@ impl Markup<'_> {
                 b'\'' => "&apos;",
                 _ => continue,
             };
-            self.text.extend([&value[from..at], escaped]);
-            from = at + 1;
+            self.text.extend([&value[from..offset], escaped]);
+            from = offset + 1;
         }
         self.text.push_str(&value[from..]);
     }
@@ -269,31 +269,34 @@ impl Markup<'_> {
 
 /// Returns the fallback attributes for an element with this tag name and these classes.
 fn painted(
-    name: &str,
+    tag_name: &str,
     classes: &[&str],
-    around: &[&str],
+    parent_classes: &[&str],
 ) -> impl Iterator<Item = (&'static str, &'static str)> {
     /// The indices of the entries for each class or tag name.
     static ENTRIES: LazyLock<FxHashMap<&str, Vec<usize>>> = LazyLock::new(|| {
         let mut entries = FxHashMap::<_, Vec<_>>::default();
-        for (nth, (_, one, _)) in ATTRIBUTES.iter().enumerate() {
-            entries.entry(*one).or_default().push(nth);
+        for (index, (_, selector, _)) in ATTRIBUTES.iter().enumerate() {
+            entries.entry(*selector).or_default().push(index);
         }
         entries
     });
 
     let mut found = Vec::new();
-    for one in classes.iter().chain([&name]) {
-        for &nth in ENTRIES.get(one).map_or(&[][..], Vec::as_slice) {
-            let (parent, ..) = ATTRIBUTES[nth];
-            if around.contains(&parent) || parent.is_empty() && classes.contains(one) {
-                found.push(nth);
+    for selector in classes.iter().chain([&tag_name]) {
+        for &index in ENTRIES.get(selector).map_or(&[][..], Vec::as_slice) {
+            let (parent, ..) = ATTRIBUTES[index];
+            if parent_classes.contains(&parent) || parent.is_empty() && classes.contains(selector) {
+                found.push(index);
             }
         }
     }
 
     found.sort_unstable();
-    found.into_iter().flat_map(|nth| ATTRIBUTES[nth].2).copied()
+    found
+        .into_iter()
+        .flat_map(|index| ATTRIBUTES[index].2)
+        .copied()
 }
 
 #[cfg(test)]

@@ -45,10 +45,10 @@ impl Contents {
     /// Returns the contents as bytes, which are copied only if there are several chunks.
     pub fn bytes(&self) -> Cow<'_, [u8]> {
         match self.0.as_slice() {
-            [piece] => piece.bytes().into(),
-            pieces => {
-                let pieces: Vec<&[u8]> = pieces.iter().map(Piece::bytes).collect();
-                pieces.concat().into()
+            [chunk] => chunk.bytes().into(),
+            chunks => {
+                let chunks: Vec<&[u8]> = chunks.iter().map(Piece::bytes).collect();
+                chunks.concat().into()
             }
         }
     }
@@ -65,17 +65,22 @@ impl Contents {
 
     /// Returns the chunks that no other page shares.
     pub(super) fn own(&self) -> impl Iterator<Item = &str> {
-        let own = self.0.iter().filter(|piece| matches!(piece, Piece::Own(_)));
-        own.map(Piece::text)
+        let owned = self.0.iter().filter(|chunk| matches!(chunk, Piece::Own(_)));
+        owned.map(Piece::text)
     }
 
     /// Replaces the first occurrence of `pattern`. Shared chunks are not searched.
-    pub(super) fn replace(&mut self, text: &str, new: &str) {
-        for piece in &mut self.0 {
-            if let Piece::Own(bytes) = piece
-                && let Some(at) = memchr::memmem::find(bytes, text.as_bytes())
+    pub(super) fn replace(&mut self, pattern: &str, replacement: &str) {
+        for chunk in &mut self.0 {
+            if let Piece::Own(bytes) = chunk
+                && let Some(offset) = memchr::memmem::find(bytes, pattern.as_bytes())
             {
-                *bytes = [&bytes[..at], new.as_bytes(), &bytes[at + text.len()..]].concat();
+                *bytes = [
+                    &bytes[..offset],
+                    replacement.as_bytes(),
+                    &bytes[offset + pattern.len()..],
+                ]
+                .concat();
                 return;
             }
         }
@@ -91,7 +96,7 @@ impl From<Vec<u8>> for Contents {
 impl PartialEq for Contents {
     /// Equal pages are usually split into the same chunks, which then need not be concatenated.
     fn eq(&self, other: &Contents) -> bool {
-        let [these, those] = [self, other].map(|it| it.0.iter().map(Piece::bytes));
+        let [these, those] = [self, other].map(|contents| contents.0.iter().map(Piece::bytes));
         these.eq(those) || self.bytes() == other.bytes()
     }
 }
@@ -107,9 +112,9 @@ pub(super) struct Written<'v> {
 
 impl<'v> Written<'v> {
     /// Creates an empty writer. A write that equals one of `shared_values` becomes a shared chunk.
-    pub fn sharing(words: impl Iterator<Item = &'v Value>) -> Written<'v> {
+    pub fn sharing(shared_values: impl Iterator<Item = &'v Value>) -> Written<'v> {
         Written {
-            shared: words.collect(),
+            shared: shared_values.collect(),
             pieces: Vec::new(),
             rest: Vec::with_capacity(4 * SHARED_MIN),
         }
@@ -124,13 +129,13 @@ impl<'v> Written<'v> {
 
 impl Write for Written<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let is_same = |word: &&&Value| text_of(word).as_bytes() == bytes;
+        let is_same = |value: &&&Value| text_of(value).as_bytes() == bytes;
         if bytes.len() >= SHARED_MIN
-            && let Some(&word) = self.shared.iter().find(is_same)
+            && let Some(&value) = self.shared.iter().find(is_same)
         {
             // Cloning the buffer, unlike taking it, leaves no spare capacity in the chunk.
-            let own = Piece::Own(self.rest.clone());
-            self.pieces.extend([own, Piece::Shared(word.clone())]);
+            let owned = Piece::Own(self.rest.clone());
+            self.pieces.extend([owned, Piece::Shared(value.clone())]);
             self.rest.clear();
         } else {
             self.rest.extend_from_slice(bytes);
@@ -152,13 +157,13 @@ mod tests {
     #[test]
     fn pages_share_long_words_and_nobody_can_tell() {
         let [script, other] = ["a", "b"].map(|letter| letter.repeat(SHARED_MIN));
-        let word = Value::safe_string(&script);
-        let mut written = Written::sharing([&word].into_iter());
+        let value = Value::safe_string(&script);
+        let mut writer = Written::sharing([&value].into_iter());
         for text in ["<", "p", &script, &other, ">"] {
-            written.write_all(text.as_bytes()).expect("there is room");
+            writer.write_all(text.as_bytes()).expect("there is room");
         }
 
-        let contents = written.finish();
+        let contents = writer.finish();
         assert!(contents.own().eq(["<p", &format!("{other}>")]));
         assert_eq!(contents.text(), format!("<p{script}{other}>"));
         assert!(contents == Contents::from(contents.text().into_bytes()));

@@ -36,24 +36,24 @@ pub fn is_whole(html: &str, has_images: bool) -> bool {
     let (width, height) = if has_images { BESIDE } else { BELOW };
     let blocks = blocks(html);
     // Without images, tables or code, a long text has two columns.
-    let has_width = |block: &Block| matches!(block, Block::Table(_) | Block::Code(_));
-    let has_columns = !has_images && !blocks.iter().any(has_width);
+    let needs_full_width = |block: &Block| matches!(block, Block::Table(_) | Block::Code(_));
+    let has_columns = !has_images && !blocks.iter().any(needs_full_width);
 
-    height_of(&blocks, width, LEAST).is_some_and(|needs| needs <= height)
+    height_of(&blocks, width, LEAST).is_some_and(|needed| needed <= height)
         || has_columns
             && height_of(&blocks, width / 2 - LEAST, LEAST)
-                .is_some_and(|needs| needs + LEAST <= 2 * height)
+                .is_some_and(|needed| needed + LEAST <= 2 * height)
 }
 
 /// Returns the total height of the blocks, or `None` if one of them is too wide.
 fn height_of<'b>(
     blocks: impl IntoIterator<Item = &'b Block>,
     width: i32,
-    size: i32,
+    font_size: i32,
 ) -> Option<i32> {
     blocks
         .into_iter()
-        .map(|block| block.height(width, size))
+        .map(|block| block.height(width, font_size))
         .sum()
 }
 
@@ -66,38 +66,46 @@ const HEADLINE: (i32, i32) = (38, 46);
 /// Returns the largest font size at which a headline fits on one line, or else the default size, so
 /// that larger text takes no space from the picture.
 pub fn headline(text: &str) -> i32 {
-    let (normal, most) = HEADLINE;
+    let (normal, largest) = HEADLINE;
     let width = Width::of(text);
     // Headlines have a negative `letter-spacing`, which makes them about 3 % narrower.
-    let is_line = |size: &i32| width.bold(*size) <= UNDER.0 * 100 / 97;
-    (normal..=most).rev().find(is_line).unwrap_or(normal)
+    let fits_on_one_line = |size: &i32| width.bold(*size) <= UNDER.0 * 100 / 97;
+    (normal..=largest)
+        .rev()
+        .find(fits_on_one_line)
+        .unwrap_or(normal)
 }
 
 /// Returns the largest font size at which no sentence is taller than two lines of the default size,
 /// so that the picture has the same position on every slide. It is at most 4 pixels below the
 /// default. Long captions have font sizes of their own.
-pub fn sentences<'a>(all: impl Iterator<Item = &'a str>) -> i32 {
-    let mut all: Vec<Vec<Block>> = all.map(blocks).collect();
-    for blocks in &mut all {
+pub fn sentences<'a>(sentences: impl Iterator<Item = &'a str>) -> i32 {
+    let mut sentences: Vec<Vec<Block>> = sentences.map(blocks).collect();
+    for blocks in &mut sentences {
         blocks.retain(|block| *block != Block::Gap);
     }
 
-    let (normal, most) = SENTENCE;
-    let two = 2 * (normal * LINE / 100);
+    let (normal, largest) = SENTENCE;
+    let height_max = 2 * (normal * LINE / 100);
     let fits = |size: &i32| {
-        let mut needs = all.iter().map(|blocks| height_of(blocks, UNDER.0, *size));
-        needs.all(|needs| needs.is_some_and(|it| it <= two))
+        let mut heights = sentences
+            .iter()
+            .map(|blocks| height_of(blocks, UNDER.0, *size));
+        heights.all(|heights| heights.is_some_and(|height| height <= height_max))
     };
-    (normal - 4..=most).rev().find(fits).unwrap_or(normal - 4)
+    (normal - 4..=largest)
+        .rev()
+        .find(fits)
+        .unwrap_or(normal - 4)
 }
 
 /// Whether a caption of this length class fits below a picture without scrolling.
-pub fn is_whole_under_picture(html: &str, length: usize) -> bool {
+pub fn is_whole_under_picture(html: &str, length_class: usize) -> bool {
     // As `[data-length]` in `slide.css`, where columns are 3rem apart.
-    let (size, columns) = [(32, 1), (26, 1), (22, 1), (18, 2)][length.clamp(1, 4) - 1];
+    let (size, columns) = [(32, 1), (26, 1), (22, 1), (18, 2)][length_class.clamp(1, 4) - 1];
     let width = (UNDER.0 - 48 * (columns - 1)) / columns;
-    let needs = height_of(&blocks(html), width, size);
-    needs.is_some_and(|needs| needs / columns <= UNDER.1)
+    let height = height_of(&blocks(html), width, size);
+    height.is_some_and(|height| height / columns <= UNDER.1)
 }
 
 /// A block of text, measured once for all font sizes.
@@ -117,77 +125,82 @@ enum Block {
 
 impl Block {
     /// Returns the height of the block, or `None` if it is too wide.
-    fn height(&self, width: i32, size: i32) -> Option<i32> {
-        let line = size * LINE / 100;
+    fn height(&self, width: i32, font_size: i32) -> Option<i32> {
+        let line_height = font_size * LINE / 100;
         match self {
             Block::Text(text, depth) => {
                 // Each level of nesting indents by about 1.25em.
-                Some(line * n_lines(text, width - depth * size * 5 / 4, size))
+                Some(line_height * n_lines(text, width - depth * font_size * 5 / 4, font_size))
             }
-            Block::Table(rows) => table_height(rows, width, size),
-            Block::Code(letters) => {
+            Block::Table(rows) => table_height(rows, width, font_size),
+            Block::Code(n_chars) => {
                 // Code is set at 0.72em with a line height of 1.5, so a line takes 1.08em, and a
                 // monospace character about 0.44em. The rest is padding.
-                let letters = i32::try_from(*letters).unwrap_or(i32::MAX / 10_000);
-                let needs = letters * size * 44 / 100 + 2 * size;
-                (needs <= width).then_some(size * 108 / 100)
+                let n_chars = i32::try_from(*n_chars).unwrap_or(i32::MAX / 10_000);
+                let needed = n_chars * font_size * 44 / 100 + 2 * font_size;
+                (needed <= width).then_some(font_size * 108 / 100)
             }
-            Block::Formula => Some(3 * line),
-            Block::Gap => Some(size * 6 / 10),
+            Block::Formula => Some(3 * line_height),
+            Block::Gap => Some(font_size * 6 / 10),
         }
     }
 }
 
 /// Returns the number of lines after wrapping.
-fn n_lines(text: &WordWidths, width: i32, size: i32) -> i32 {
+fn n_lines(text: &WordWidths, width: i32, font_size: i32) -> i32 {
     // Widths are estimated for bold text, and regular text takes 89 % of that. Both arguments are
     // in hundredths of a pixel.
-    let lines = text.n_lines(size * 89, width * 100);
+    let lines = text.n_lines(font_size * 89, width * 100);
     // The fallback leaves room to multiply by a line height without overflow.
     i32::try_from(lines.max(1)).unwrap_or(i32::MAX / 10_000)
 }
 
 /// Returns the height of a table, or `None` if it is too wide. Cells may wrap only in a box with
 /// the full width of the slide.
-fn table_height(rows: &[Vec<Width>], width: i32, size: i32) -> Option<i32> {
+fn table_height(rows: &[Vec<Width>], width: i32, font_size: i32) -> Option<i32> {
     // Cells have a padding of 0.9em at each side, and of 0.25em above and below.
-    let wide = |cell: &Width| cell.regular(size) + size * 9 / 5;
+    let cell_width = |cell: &Width| cell.regular(font_size) + font_size * 9 / 5;
     let columns = rows.iter().map(Vec::len).max().unwrap_or(0);
-    let all: i32 = (0..columns)
-        .filter_map(|nth| rows.iter().filter_map(|row| row.get(nth)).map(wide).max())
+    let total_width: i32 = (0..columns)
+        .filter_map(|column| {
+            rows.iter()
+                .filter_map(|row| row.get(column))
+                .map(cell_width)
+                .max()
+        })
         .sum();
 
     // Long cells wrap, but rows of more than three lines are hard to read.
     let lines = if width > BESIDE.0 {
-        (all + width - 1) / width.max(1)
+        (total_width + width - 1) / width.max(1)
     } else {
         1
     };
-    if all > width * lines || lines > 3 {
+    if total_width > width * lines || lines > 3 {
         return None;
     }
 
     let count = i32::try_from(rows.len()).unwrap_or(i32::MAX / 10_000);
-    Some(count * (size * LINE / 100 * lines.max(1) + size / 2))
+    Some(count * (font_size * LINE / 100 * lines.max(1) + font_size / 2))
 }
 
 /// Splits a caption into blocks. It is sanitized HTML, so every `<` begins a tag.
 fn blocks(html: &str) -> Vec<Block> {
-    let mut reader = Reader::default();
+    let mut parser = Reader::default();
 
     for part in html.split('<') {
         let (tag, after) = part.split_once('>').unwrap_or(("", part));
-        reader.tag(tag);
-        let text = if reader.is_code {
+        parser.tag(tag);
+        let text = if parser.is_code {
             after.to_string()
         } else {
             after.replace('\n', " ")
         };
-        reader.text.push_str(&text);
+        parser.text.push_str(&text);
     }
 
-    reader.end_line();
-    reader.blocks
+    parser.end_line();
+    parser.blocks
 }
 
 /// Collects blocks from the tags and text of a caption.

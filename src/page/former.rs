@@ -35,26 +35,29 @@ pub fn has_whole_slide_style(files: &TemplateFiles) -> bool {
 pub fn warn(files: &TemplateFiles, words: &Words, diagnostics: &mut Diagnostics) {
     let known = words.all();
     let templates = own(files).filter(|(path, _)| path.ends_with(".html"));
-    let texts = templates.flat_map(|(_, file)| {
+    let references = templates.flat_map(|(_, file)| {
         let found = file.text.match_indices("words.");
-        found.map(move |(at, start)| (file, at, at + start.len()))
+        found.map(move |(offset, name_start)| (file, offset, offset + name_start.len()))
     });
 
-    for (source, at, start) in texts {
-        let rest = &source.text[start..];
-        let is_part = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
-        let name = &rest[..rest.find(|letter| !is_part(letter)).unwrap_or(rest.len())];
+    for (source, offset, name_start) in references {
+        let rest = &source.text[name_start..];
+        let is_name_char = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
+        let name = &rest[..rest
+            .find(|letter| !is_name_char(letter))
+            .unwrap_or(rest.len())];
         // `slide.words.x` and `keywords.x` do not refer to the global variable `words`.
-        let is_whole = !source.text[..at].ends_with(|letter| is_part(letter) || letter == '.');
+        let is_global =
+            !source.text[..offset].ends_with(|letter| is_name_char(letter) || letter == '.');
 
-        if is_whole && !name.is_empty() && !known.contains_key(name) {
+        if is_global && !name.is_empty() && !known.contains_key(name) {
             let message = format!("pages no longer have the text `{name}`");
             let help = format!(
                 "write the text here, or add `{name} = \"…\"` to a file of your own in \
                  `templates/words`"
             );
-            let place = source.place(at..start + name.len());
-            diagnostics.push(Diagnostic::warning(place, message).help(help));
+            let span = source.place(offset..name_start + name.len());
+            diagnostics.push(Diagnostic::warning(span, message).help(help));
         }
     }
 }

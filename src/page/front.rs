@@ -19,20 +19,20 @@ use tera::Value;
 impl Pages<'_> {
     /// Builds the deck's card for the front page. `scenes` has one entry per slide, and `featured`
     /// is the scene to animate.
-    pub fn card(&self, scenes: &[Option<&Scene>], chosen: Option<&Scene>) -> Card {
+    pub fn card(&self, scenes: &[Option<&Scene>], featured: Option<&Scene>) -> Card {
         let settings = &self.deck.settings;
         let words = &self.templates.words;
         let minutes = self.minutes(scenes);
 
         let picture = self.series.and_then(|series| {
-            let told = chosen.and_then(|scene| Some((scene, scene.play.as_ref()?)));
-            let moving = told.map(|(scene, play)| {
+            let playable = featured.and_then(|scene| Some((scene, scene.play.as_ref()?)));
+            let animated = playable.map(|(scene, play)| {
                 // All cards share one page, so their animations need distinct names.
                 let name = format!("d{}", series.nth);
                 animation::preview(scene, play, self.looks, &name)
             });
 
-            moving.or_else(|| {
+            animated.or_else(|| {
                 let svg = stage::thumbnail(scenes.iter().find_map(|it| *it)?, self.looks);
                 Some(Preview {
                     svg,
@@ -64,13 +64,13 @@ impl Pages<'_> {
     fn minutes(&self, scenes: &[Option<&Scene>]) -> u64 {
         let slides = self.deck.slides.iter().zip(scenes).map(|(slide, scene)| {
             let play = scene.and_then(|scene| scene.play.as_ref());
-            let told = play
+            let story_ms = play
                 .and_then(|play| play.story.times.ends.last())
                 .copied()
                 .unwrap_or(0);
 
             // A caption asks a question, and thinking about it takes as long as reading it.
-            reading_ms(slide.name()) + 2 * reading_ms(&slide.caption.text) + told
+            reading_ms(slide.name()) + 2 * reading_ms(&slide.caption.text) + story_ms
         });
         slides.map(u64::from).sum::<u64>().div_ceil(60_000)
     }
@@ -85,25 +85,25 @@ fn first_page(folder: &str) -> String {
 /// missing.
 fn needed<'a>(
     card: &Card,
-    before: &'a [(String, Card)],
+    earlier_decks: &'a [(String, Card)],
     diagnostics: &mut Diagnostics,
 ) -> Vec<NeededDeck<'a>> {
-    let mut needed = Vec::new();
+    let mut prerequisites = Vec::new();
     for Placed { value: name, place } in &card.needs {
-        let Some((folder, deck)) = before.iter().find(|(folder, _)| folder == name) else {
+        let Some((folder, deck)) = earlier_decks.iter().find(|(folder, _)| folder == name) else {
             let message = format!("`{name}` does not come before this deck");
             let help = format!("name `{name}` earlier in the command, or remove it from `needs`");
             diagnostics.push(Diagnostic::warning(place.clone(), message).help(help));
             continue;
         };
 
-        needed.push(NeededDeck {
+        prerequisites.push(NeededDeck {
             title: &deck.title,
             language: &deck.language,
             page: first_page(folder),
         });
     }
-    needed
+    prerequisites
 }
 
 /// Renders the front page from the folder and the card of each deck. If rendering fails, adds the
@@ -117,7 +117,7 @@ pub fn page(
     let first = cards.first();
     let language = first.map_or(String::new(), |(_, card)| card.language.clone());
     let direction = Direction::of(&language);
-    let words = DeckWords {
+    let context = DeckWords {
         title: title.to_string(),
         language,
         direction,
@@ -132,16 +132,16 @@ pub fn page(
     let decks = cards
         .iter()
         .enumerate()
-        .map(|(nth, (folder, card))| FrontDeck {
-            number: nth + 1,
+        .map(|(index, (folder, card))| FrontDeck {
+            number: index + 1,
             page: first_page(folder),
-            needs: needed(card, &cards[..nth], diagnostics),
+            needs: needed(card, &cards[..index], diagnostics),
             direction: Direction::of(&card.language),
             card,
         });
-    let words = FrontPage {
+    let context = FrontPage {
         head: PageHead {
-            deck: &Value::from_serializable(&words),
+            deck: &Value::from_serializable(&context),
             title: title.to_string(),
             policy: PLACEHOLDER,
             style: Value::safe_string(&style),
@@ -155,5 +155,5 @@ pub fn page(
         },
         decks: decks.collect(),
     };
-    Some(seal(templates.fill("front.html", &words, diagnostics)?).html)
+    Some(seal(templates.fill("front.html", &context, diagnostics)?).html)
 }

@@ -7,42 +7,42 @@ const LINK: &str = "<a href=\"";
 
 /// Turns links to slides into links to their anchors, if `html` has them: `lock.html#beat=2`
 /// becomes `#lock.html`.
-pub fn within(text: &str) -> String {
-    let ids = text.split(" id=\"").skip(1);
+pub fn within(html: &str) -> String {
+    let ids = html.split(" id=\"").skip(1);
     let ids: BTreeSet<&str> = ids.filter_map(|rest| rest.split('"').next()).collect();
 
-    changed(text, |target| {
+    changed(html, |target| {
         let page = target.split('#').next().unwrap_or_default();
-        let is_here = page.ends_with(".html") && ids.contains(page);
-        is_here.then(|| format!("{LINK}#{page}"))
+        let has_anchor = page.ends_with(".html") && ids.contains(page);
+        has_anchor.then(|| format!("{LINK}#{page}"))
     })
 }
 
 /// Makes links to other pages of the deck absolute. If `base_url` is empty, disables them, because
 /// a standalone document has no pages beside it.
-pub fn to_web(page: &str, address: &str) -> String {
-    changed(page, |target| {
-        let is_page = !target.contains(':') && !target.starts_with('#');
-        is_page.then(|| match address {
+pub fn to_web(html: &str, base_url: &str) -> String {
+    changed(html, |target| {
+        let is_relative = !target.contains(':') && !target.starts_with('#');
+        is_relative.then(|| match base_url {
             "" => format!("<a data-href=\"{target}"),
-            _ => format!("{LINK}{address}{target}"),
+            _ => format!("{LINK}{base_url}{target}"),
         })
     })
 }
 
 /// Calls `rewrite` with the target of each link. Its result, if any, replaces the link from `<a` to
 /// the end of the target.
-fn changed(text: &str, change: impl Fn(&str) -> Option<String>) -> String {
-    let mut parts = text.split(LINK);
-    let mut all = parts.next().unwrap_or_default().to_string();
+fn changed(html: &str, rewrite: impl Fn(&str) -> Option<String>) -> String {
+    let mut parts = html.split(LINK);
+    let mut output = parts.next().unwrap_or_default().to_string();
 
     for part in parts {
         let (target, rest) = part.split_at(part.find('"').unwrap_or(part.len()));
-        let link = change(target).unwrap_or_else(|| format!("{LINK}{target}"));
-        all.extend([&link, rest]);
+        let link = rewrite(target).unwrap_or_else(|| format!("{LINK}{target}"));
+        output.extend([&link, rest]);
     }
 
-    all
+    output
 }
 
 #[cfg(test)]

@@ -17,18 +17,18 @@ use std::ops::RangeInclusive;
 /// readers can toggle those with a label in `switches`.
 pub fn listing(
     program: &Program,
-    without: &[LabelId],
+    disabled: &[LabelId],
     switches: &[LabelId],
     looks: &Looks,
 ) -> String {
     let text = &program.source.text;
-    let ends_of_lines: Vec<usize> = text
+    let line_ends: Vec<usize> = text
         .bytes()
         .enumerate()
         .filter(|(_, byte)| *byte == b'\n')
-        .map(|(at, _)| at)
+        .map(|(newline, _)| newline)
         .collect();
-    let line_of = |offset: usize| ends_of_lines.partition_point(|end| *end < offset);
+    let line_of = |offset: usize| line_ends.partition_point(|end| *end < offset);
 
     let class_of = |word: &str| {
         let role = program
@@ -39,50 +39,47 @@ pub fn listing(
     };
 
     let Lines { ends, mut labels } = Lines::of(program, &line_of, text.lines().count());
-    let order = program
-        .order
-        .as_ref()
-        .map(|place| line_of(place.range.start));
+    let order_line = program.order.as_ref().map(|span| line_of(span.range.start));
     let is_absent = |label: &LabelId| {
-        program.off.contains(label) && without.contains(label) && !switches.contains(label)
+        program.off.contains(label) && disabled.contains(label) && !switches.contains(label)
     };
 
     let mut html = String::new();
     let (mut in_role, mut start) = (false, 0);
     // The last line of the open rule, and whether the previous line ended an omitted one.
-    let (mut open, mut is_after_absent) = (None, false);
-    for (nth, line) in text.lines().enumerate() {
+    let (mut rule_end, mut is_after_absent) = (None, false);
+    for (index, line) in text.lines().enumerate() {
         let range = start..start + line.len();
-        start = ends_of_lines.get(nth).map_or(text.len(), |end| end + 1);
+        start = line_ends.get(index).map_or(text.len(), |end| end + 1);
 
         // An unindented line begins a top-level declaration.
         if !line.is_empty() && !line.starts_with([' ', '#']) {
-            in_role = line.starts_with("role ") || order == Some(nth);
+            in_role = line.starts_with("role ") || order_line == Some(index);
         }
         if !in_role || line.starts_with('#') {
             continue;
         }
 
-        let labels = labels.remove(&nth).unwrap_or_default();
+        let labels = labels.remove(&index).unwrap_or_default();
         let is_absent = labels.iter().any(is_absent);
 
-        if ends[nth] > 0 {
+        if ends[index] > 0 {
             // Scripts look up a rule by index, so an omitted rule still gets its element.
             html.push_str(if is_absent { "<div hidden>" } else { "<div>" });
-            open = Some(ends[nth]);
+            rule_end = Some(ends[index]);
         }
 
         // The blank line below an omitted rule is omitted with it.
-        let goes = is_absent || is_after_absent && line.trim().is_empty();
-        if !goes {
+        let is_omitted = is_absent || is_after_absent && line.trim().is_empty();
+        if !is_omitted {
             let coloured = coloured(&program.source, range, class_of);
-            html.push_str(&shown(program, &coloured, &labels, without, switches));
+            html.push_str(&shown(program, &coloured, &labels, disabled, switches));
         }
 
-        is_after_absent = is_absent && open.is_none_or(|last| last == nth);
-        if open == Some(nth) {
+        is_after_absent = is_absent && rule_end.is_none_or(|last| last == index);
+        if rule_end == Some(index) {
             html.push_str("</div>");
-            open = None;
+            rule_end = None;
         }
     }
 
@@ -96,29 +93,29 @@ pub fn listing(
 /// toggle it.
 fn shown(
     program: &Program,
-    coloured: &str,
+    highlighted: &str,
     labels: &BTreeSet<LabelId>,
-    without: &[LabelId],
+    disabled: &[LabelId],
     switches: &[LabelId],
 ) -> String {
-    let switched: Vec<&str> = labels
+    let switch_names: Vec<&str> = labels
         .iter()
         .filter(|label| switches.contains(label))
         .map(|label| program.labels[usize::from(*label)].as_str())
         .collect();
 
-    let (indent, words) = coloured.split_at(coloured.len() - coloured.trim_start().len());
-    let is_lacking = labels.iter().any(|label| without.contains(label));
+    let (indent, code) = highlighted.split_at(highlighted.len() - highlighted.trim_start().len());
+    let is_disabled = labels.iter().any(|label| disabled.contains(label));
 
-    match (switched.is_empty(), is_lacking) {
-        _ if words.is_empty() => "<br>".to_string(),
-        (true, true) => format!("<p>{indent}<s>{words}</s>"),
-        (true, false) => format!("<p>{indent}{words}"),
+    match (switch_names.is_empty(), is_disabled) {
+        _ if code.is_empty() => "<br>".to_string(),
+        (true, true) => format!("<p>{indent}<s>{code}</s>"),
+        (true, false) => format!("<p>{indent}{code}"),
         (false, _) => {
-            let class = if is_lacking { " class='struck'" } else { "" };
+            let class = if is_disabled { " class='struck'" } else { "" };
             format!(
-                "<p>{indent}<code data-line='{}'{class}>{words}</code>",
-                switched.join(" ")
+                "<p>{indent}<code data-line='{}'{class}>{code}</code>",
+                switch_names.join(" ")
             )
         }
     }
@@ -135,8 +132,8 @@ struct Lines {
 impl Lines {
     /// Collects the information for a program of `n_lines` lines. `line_of` maps a byte offset to
     /// its line.
-    fn of(program: &Program, line_of: &dyn Fn(usize) -> usize, count: usize) -> Lines {
-        let mut ends = vec![0; count + 1];
+    fn of(program: &Program, line_of: &dyn Fn(usize) -> usize, n_lines: usize) -> Lines {
+        let mut ends = vec![0; n_lines + 1];
         let mut labels: BTreeMap<usize, BTreeSet<LabelId>> = BTreeMap::new();
         let mut label = |lines: RangeInclusive<usize>, label: Option<LabelId>| {
             for (line, label) in lines.zip(iter::repeat(label)) {
@@ -144,8 +141,8 @@ impl Lines {
             }
         };
 
-        if let Some(place) = &program.order {
-            let line = line_of(place.range.start);
+        if let Some(span) = &program.order {
+            let line = line_of(span.range.start);
             label(line..=line, program.order_label);
         }
 

@@ -66,7 +66,7 @@ const GROUPS: [&str; 5] = ["@media", "@supports", "@container", "@layer", "@scop
 
 /// Returns the style sheet with fallback rules for browsers that lack a feature it uses.
 pub fn with_fallbacks(style: &str) -> String {
-    let mut all = String::with_capacity(style.len() * 5 / 4);
+    let mut output = String::with_capacity(style.len() * 5 / 4);
 
     for Rule {
         text,
@@ -79,24 +79,24 @@ pub fn with_fallbacks(style: &str) -> String {
                 // `block` is a slice of `text`, so the pointers give its offset.
                 let start = block.as_ptr() as usize - text.as_ptr() as usize;
                 let end = start + block.len();
-                all.extend([&text[..start], &with_fallbacks(block), &text[end..]]);
+                output.extend([&text[..start], &with_fallbacks(block), &text[end..]]);
             }
             Some(block) if !prelude.starts_with('@') => {
                 let lists = separated(prelude);
                 if lists.len() == 1 {
-                    all.push_str(text);
-                    fall_back(prelude, block, &mut all);
+                    output.push_str(text);
+                    fall_back(prelude, block, &mut output);
                 }
                 for selectors in lists.iter().filter(|_| lists.len() > 1) {
-                    let _ = write!(all, "{selectors}{{{block}}}");
-                    fall_back(selectors, block, &mut all);
+                    let _ = write!(output, "{selectors}{{{block}}}");
+                    fall_back(selectors, block, &mut output);
                 }
             }
-            _ => all.push_str(text),
+            _ => output.push_str(text),
         }
     }
 
-    all
+    output
 }
 
 /// Splits a selector list so that each selector that may be unsupported gets a rule of its own.
@@ -115,25 +115,25 @@ fn separated(selectors: &str) -> Vec<String> {
 }
 
 /// Appends the fallbacks for one rule to `output`.
-fn fall_back(selectors: &str, block: &str, all: &mut String) {
+fn fall_back(selectors: &str, block: &str, output: &mut String) {
     let declarations = css::declarations(block);
 
-    for (test, older) in FEATURES {
-        let older: Vec<String> = declarations
+    for (condition, fallback) in FEATURES {
+        let fallback: Vec<String> = declarations
             .iter()
             .filter_map(|(name, value)| {
                 let plain = value.strip_suffix("!important");
-                let end = if plain.is_some() { "!important" } else { "" };
+                let priority = if plain.is_some() { "!important" } else { "" };
                 let value = plain.unwrap_or(*value);
-                Some(older(name, value.trim_end())? + end)
+                Some(fallback(name, value.trim_end())? + priority)
             })
             .collect();
 
-        if !older.is_empty() {
+        if !fallback.is_empty() {
             let _ = write!(
-                all,
-                "@supports not ({test}){{{selectors}{{{}}}}}",
-                older.join(";")
+                output,
+                "@supports not ({condition}){{{selectors}{{{}}}}}",
+                fallback.join(";")
             );
         }
     }
@@ -141,7 +141,7 @@ fn fall_back(selectors: &str, block: &str, all: &mut String) {
     let mut declared = declarations.iter().rev();
     if let Some((_, schemes)) = declared.find(|(name, _)| *name == "color-scheme") {
         let _ = write!(
-            all,
+            output,
             "@supports not ({}){{{}}}",
             FEATURES[0].0,
             scheme(selectors, schemes)
@@ -168,17 +168,20 @@ fn scheme(selectors: &str, schemes: &str) -> String {
 
 /// Returns the colour with the larger share, given the arguments of a `color-mix()` such as
 /// `in srgb, red 10%, blue`.
-fn main_colour(parts: &[String]) -> String {
-    let colours: Vec<(String, Option<f64>)> =
-        parts.iter().skip(1).map(|part| with_share(part)).collect();
+fn main_colour(arguments: &[String]) -> String {
+    let colours: Vec<(String, Option<f64>)> = arguments
+        .iter()
+        .skip(1)
+        .map(|part| with_share(part))
+        .collect();
 
     match &colours[..] {
-        [(one, of_one), (other, of_other)] => {
-            let of_one = of_one.unwrap_or(100.0 - of_other.unwrap_or(50.0));
-            if of_one < 50.0 {
-                other.clone()
+        [(first, first_share), (second, second_share)] => {
+            let first_share = first_share.unwrap_or(100.0 - second_share.unwrap_or(50.0));
+            if first_share < 50.0 {
+                second.clone()
             } else {
-                one.clone()
+                first.clone()
             }
         }
         _ => "currentcolor".to_string(),
@@ -187,12 +190,12 @@ fn main_colour(parts: &[String]) -> String {
 
 /// Splits an argument of `color-mix()` into its colour and its percentage, which may come in either
 /// order.
-fn with_share(part: &str) -> (String, Option<f64>) {
+fn with_share(argument: &str) -> (String, Option<f64>) {
     let share = |word: &str| word.strip_suffix('%')?.parse::<f64>().ok();
-    match (part.rsplit_once(' '), part.split_once(' ')) {
+    match (argument.rsplit_once(' '), argument.split_once(' ')) {
         (Some((colour, last)), _) if share(last).is_some() => (colour.to_string(), share(last)),
         (_, Some((first, colour))) if share(first).is_some() => (colour.to_string(), share(first)),
-        _ => (part.to_string(), None),
+        _ => (argument.to_string(), None),
     }
 }
 
@@ -202,7 +205,7 @@ mod tests {
 
     #[test]
     fn a_rule_is_followed_by_what_it_means_in_older_words() {
-        for (rule, older) in [
+        for (rule, fallback) in [
             ("a{color:var(--b)}", ""),
             (
                 ":root{--a:light-dark(#fff, #000);--b:red}",
@@ -240,10 +243,10 @@ mod tests {
             ),
             ("@font-face{height:1dvh}", ""),
         ] {
-            assert_eq!(with_fallbacks(rule), format!("{rule}{older}"));
+            assert_eq!(with_fallbacks(rule), format!("{rule}{fallback}"));
             assert_eq!(
                 with_fallbacks(&format!("b{{}}\n@media print{{{rule} }}")),
-                format!("b{{}}\n@media print{{{rule}{older} }}")
+                format!("b{{}}\n@media print{{{rule}{fallback} }}")
             );
         }
     }

@@ -19,17 +19,17 @@ pub enum Form {
 }
 
 /// Encodes the states of the slides in order, as ranges with an optional step: `0-3,7,4,10-90/10`.
-pub fn states(slides: &[Slide], form: Form) -> String {
+pub fn states(slides: &[Slide], encoding: Form) -> String {
     let states: Vec<u32> = slides.iter().map(|slide| slide.state).collect();
     let mut ranges = Vec::new();
 
     let mut rest = states.as_slice();
     while let [first, more @ ..] = rest {
         let step = more.first().map_or(0, |next| next.saturating_sub(*first));
-        let may_step = step == 1 || form == Form::Short;
+        let may_step = step == 1 || encoding == Form::Short;
         let steps = rest.windows(2);
         let count = 1 + steps
-            .take_while(|two| may_step && two[0] + step == two[1])
+            .take_while(|pair| may_step && pair[0] + step == pair[1])
             .count();
 
         let last = rest[count - 1];
@@ -47,18 +47,18 @@ pub fn states(slides: &[Slide], form: Form) -> String {
 
 /// Encodes the file names of all pages without the extension. `+20` stands for twenty pages named
 /// after their states. Empty if all but the first are named that way.
-pub fn names(slides: &[Slide], form: Form) -> String {
+pub fn names(slides: &[Slide], encoding: Form) -> String {
     let has_no_name = |slide: &Slide| slide.former_page.is_none();
     if slides.iter().all(has_no_name) {
         return String::new();
     }
 
     let mut names = Vec::new();
-    for alike in slides.chunk_by(|one, next| has_no_name(one) && has_no_name(next)) {
-        if alike.len() >= REGULAR_MIN && form == Form::Short {
-            names.push(format!("+{}", alike.len()));
+    for run in slides.chunk_by(|previous, next| has_no_name(previous) && has_no_name(next)) {
+        if run.len() >= REGULAR_MIN && encoding == Form::Short {
+            names.push(format!("+{}", run.len()));
         } else {
-            let pages = alike.iter().map(|it| it.page.trim_end_matches(".html"));
+            let pages = run.iter().map(|it| it.page.trim_end_matches(".html"));
             names.extend(pages.map(str::to_string));
         }
     }

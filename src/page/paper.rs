@@ -87,9 +87,9 @@ impl Pages<'_> {
         scenes
             .iter()
             .enumerate()
-            .map(|(nth, scene)| {
-                let mut sheet = self.sheet(nth, *scene);
-                let slide = &self.deck.slides[nth];
+            .map(|(index, scene)| {
+                let mut sheet = self.sheet(index, *scene);
+                let slide = &self.deck.slides[index];
                 if has_notes {
                     sheet.notes.clone_from(&slide.notes.text);
                     sheet.notes_html.clone_from(&slide.notes.html);
@@ -109,8 +109,8 @@ impl Pages<'_> {
     /// Like [`PageRenderer::build_sheet`], but smaller, for the slide's own page. That page shows
     /// the sheet only while its script runs, and so with its CSS, which makes presentation
     /// attributes redundant.
-    pub(super) fn styled_sheet(&self, nth: usize, scene: &Scene) -> Sheet<'_> {
-        let mut sheet = self.sheet(nth, Some(scene));
+    pub(super) fn styled_sheet(&self, index: usize, scene: &Scene) -> Sheet<'_> {
+        let mut sheet = self.sheet(index, Some(scene));
         sheet.picture = sheet.picture.as_deref().map(styled);
 
         if let Some(play) = &mut sheet.play {
@@ -122,13 +122,13 @@ impl Pages<'_> {
     }
 
     /// Builds the print version of a slide, with a picture for each sentence of its story.
-    pub(super) fn sheet(&self, nth: usize, scene: Option<&Scene>) -> Sheet<'_> {
-        let slide = &self.deck.slides[nth];
+    pub(super) fn sheet(&self, index: usize, scene: Option<&Scene>) -> Sheet<'_> {
+        let slide = &self.deck.slides[index];
         let (caption, images) = slide::shown(slide, scene);
 
         // The page of a slide and the printable document show the same pictures.
         let printed = scene.map(|scene| {
-            self.printed[nth]
+            self.printed[index]
                 .get_or_init(|| printed(scene, self.looks))
                 .clone()
         });
@@ -144,7 +144,7 @@ impl Pages<'_> {
             state: slide.number,
             headings: self.headings(slide),
             answers: answers.unwrap_or_default(),
-            cover: nth == 0 && slide.title.text.is_empty(),
+            cover: index == 0 && slide.title.text.is_empty(),
             caption: caption.into_owned(),
             length: slide::length(&slide.caption.text),
             picture: picture.or(images),
@@ -167,24 +167,24 @@ const UNNEEDED: [&str; 6] = [
 ];
 
 /// Removes [`REDUNDANT_ATTRIBUTES`] from an SVG picture.
-fn styled(picture: &str) -> String {
-    let mut styled = String::with_capacity(picture.len());
-    let mut from = 0;
+fn styled(svg: &str) -> String {
+    let mut output = String::with_capacity(svg.len());
+    let mut copied_until = 0;
 
-    for at in memmem::find_iter(picture.as_bytes(), "=\"") {
+    for offset in memmem::find_iter(svg.as_bytes(), "=\"") {
         // A match can also be the end of a value that was just removed, so the range may be
         // reversed.
-        let before = picture.get(from..at).unwrap_or_default();
+        let before = svg.get(copied_until..offset).unwrap_or_default();
         if let Some((kept, name)) = before.rsplit_once(' ')
             && UNNEEDED.contains(&name)
-            && let Some(length) = picture[at + 2..].find('"')
+            && let Some(length) = svg[offset + 2..].find('"')
         {
-            styled.push_str(kept);
-            from = at + 2 + length + 1;
+            output.push_str(kept);
+            copied_until = offset + 2 + length + 1;
         }
     }
 
-    styled + &picture[from..]
+    output + &svg[copied_until..]
 }
 
 /// Draws the print version of a scene.
@@ -208,9 +208,9 @@ fn story(scene: &Scene, play: &Play, looks: &Looks) -> SheetPlay {
     let mut frames: Vec<SheetFrame> = pictures
         .into_iter()
         .enumerate()
-        .map(|(nth, picture)| SheetFrame {
-            number: nth + 1,
-            told: slide::judged_sentence(play, nth),
+        .map(|(index, picture)| SheetFrame {
+            number: index + 1,
+            told: slide::judged_sentence(play, index),
             picture,
         })
         .collect();
@@ -225,9 +225,9 @@ fn story(scene: &Scene, play: &Play, looks: &Looks) -> SheetPlay {
 }
 
 /// Draws every step of a story as a space-time diagram, split over sheets.
-fn parts(number: u32, play: &Play, looks: &Looks) -> Vec<SheetPart> {
+fn parts(slide_number: u32, play: &Play, looks: &Looks) -> Vec<SheetPart> {
     let story = describe::story(play);
-    let pieces = lanes::on_paper(play, looks, &story, &format!("lanes-{number}"));
+    let pieces = lanes::on_paper(play, looks, &story, &format!("lanes-{slide_number}"));
 
     pieces
         .into_iter()
@@ -245,12 +245,12 @@ fn parts(number: u32, play: &Play, looks: &Looks) -> Vec<SheetPart> {
 
 /// Distributes key frames evenly over sheets: their counts differ by at most one.
 fn shared(frames: Vec<SheetFrame>) -> Vec<Vec<SheetFrame>> {
-    let (all, n_sheets) = (frames.len(), frames.len().div_ceil(FRAMES_MAX));
+    let (n_frames, n_sheets) = (frames.len(), frames.len().div_ceil(FRAMES_MAX));
     let mut frames = frames.into_iter();
     let mut sheets = Vec::with_capacity(n_sheets);
-    for nth in 0..n_sheets {
-        let here = (all + n_sheets - 1 - nth) / n_sheets;
-        sheets.push(frames.by_ref().take(here).collect());
+    for index in 0..n_sheets {
+        let count = (n_frames + n_sheets - 1 - index) / n_sheets;
+        sheets.push(frames.by_ref().take(count).collect());
     }
     sheets
 }

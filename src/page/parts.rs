@@ -14,8 +14,8 @@ const LISTS: [&str; 19] = [
 
 /// Returns the name of the smallest bundle that can play a slide. `scene_json` is the wire form of
 /// its scene, if that plays.
-pub fn script(scene: Option<&Scene>, json: Option<&str>) -> &'static str {
-    let Some(json) = json else {
+pub fn script(scene: Option<&Scene>, scene_json: Option<&str>) -> &'static str {
+    let Some(scene_json) = scene_json else {
         return "reader";
     };
 
@@ -23,7 +23,7 @@ pub fn script(scene: Option<&Scene>, json: Option<&str>) -> &'static str {
     let has_lists = || {
         LISTS
             .iter()
-            .any(|name| json.contains(&format!("\"{name}\"")))
+            .any(|name| scene_json.contains(&format!("\"{name}\"")))
     };
     if scene.is_some_and(has_any) {
         "player"

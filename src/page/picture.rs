@@ -17,13 +17,13 @@ pub fn picture(
     looks: &Looks,
     templates: &Templates,
 ) -> String {
-    let shows = |slide: &&Slide| slide.scene.as_ref() == Some(&scene.name);
-    let slide = deck.slides.iter().find(shows);
+    let has_scene = |slide: &&Slide| slide.scene.as_ref() == Some(&scene.name);
+    let slide = deck.slides.iter().find(has_scene);
     let title = slide.map_or("", |slide| slide.name());
 
-    let parts = ["theme", "roles", "stage", "history", "moving", "picture"];
-    let style = parts.map(|name| templates.styles.get(name)).concat();
-    let about = About {
+    let stylesheets = ["theme", "roles", "stage", "history", "moving", "picture"];
+    let style = stylesheets.map(|name| templates.styles.get(name)).concat();
+    let metadata = About {
         title: if title.is_empty() {
             &deck.settings.title
         } else {
@@ -32,5 +32,5 @@ pub fn picture(
         language: &deck.settings.language,
         style: &style,
     };
-    animation::draw(scene, play, looks, about)
+    animation::draw(scene, play, looks, metadata)
 }

@@ -26,8 +26,8 @@ use tera::Value;
 pub const PLACEHOLDER: &str = "\u{1}policy";
 
 /// Whether the first placeholder in a page, or in a chunk of it, is inside the policy's `<meta>`.
-pub fn has_place(page: &str) -> bool {
-    let before = page.split_once(PLACEHOLDER);
+pub fn has_place(html: &str) -> bool {
+    let before = html.split_once(PLACEHOLDER);
     let before = before.map_or("", |(before, _)| before);
     let tag = before.rsplit('<').next().unwrap_or_default().to_lowercase();
     tag.starts_with("meta") && tag.contains("content-security-policy")
@@ -58,9 +58,9 @@ pub fn seal(page: Unsealed) -> Sealed {
 /// Like [`insert_policy`], for a page that shows other pages in frames: either pages from its own
 /// folder, or `embedded`. It contains those as text, and their frames inherit its policy, so it
 /// must allow their styles and scripts too.
-pub fn seal_around(page: Unsealed, inner: &[&Sealed]) -> Sealed {
-    let inner = inner.iter().map(|page| &page.code);
-    let policy = policy([&page.code].into_iter().chain(inner)) + "; frame-src 'self'";
+pub fn seal_around(page: Unsealed, embedded: &[&Sealed]) -> Sealed {
+    let embedded = embedded.iter().map(|page| &page.code);
+    let policy = policy([&page.code].into_iter().chain(embedded)) + "; frame-src 'self'";
     filled(page, &policy)
 }
 
@@ -69,9 +69,9 @@ fn filled(Unsealed { mut html, code }: Unsealed, policy: &str) -> Sealed {
     Sealed { html, code }
 }
 
-fn policy<'c>(all: impl Iterator<Item = &'c Code> + Clone) -> String {
-    let scripts = sources(all.clone().map(|code| (&code.scripts, &code.handlers)));
-    let styles = sources(all.map(|code| (&code.styles, &code.attributes)));
+fn policy<'c>(pages: impl Iterator<Item = &'c Code> + Clone) -> String {
+    let scripts = sources(pages.clone().map(|code| (&code.scripts, &code.handlers)));
+    let styles = sources(pages.map(|code| (&code.styles, &code.attributes)));
     format!(
         "default-src 'none'; script-src {scripts}; style-src {styles}; img-src data:; \
          font-src data:; base-uri 'none'; form-action 'none'"
@@ -99,18 +99,18 @@ impl KnownSources {
     /// Returns [`csp_hash`] of `content`. Entries are compared by pointer, which is sound because
     /// the cache keeps their strings alive.
     pub fn source(&self, content: &Value) -> String {
-        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let is_same = |(text, _): &(Value, String)| std::ptr::eq(text_of(text), text_of(content));
-        let found = match known.iter().rposition(is_same) {
-            Some(at) => known.remove(at),
+        let entry = match entries.iter().rposition(is_same) {
+            Some(index) => entries.remove(index),
             None => (content.clone(), source(text_of(content))),
         };
-        let source = found.1.clone();
+        let source = entry.1.clone();
 
         // The most recently used entry is at the end, and is evicted last.
-        known.push(found);
-        if known.len() > KNOWN_MAX {
-            known.remove(0);
+        entries.push(entry);
+        if entries.len() > KNOWN_MAX {
+            entries.remove(0);
         }
         source
     }
@@ -118,16 +118,16 @@ impl KnownSources {
 
 /// Formats a CSP source list from the hashes of each page's elements and attributes, without
 /// duplicates. An empty list is `'none'`.
-fn sources<'c>(all: impl Iterator<Item = (&'c Vec<String>, &'c Vec<String>)> + Clone) -> String {
+fn sources<'c>(hashes: impl Iterator<Item = (&'c Vec<String>, &'c Vec<String>)> + Clone) -> String {
     let mut sources: Vec<&str> = Vec::new();
     // Without this keyword, hashes apply only to elements.
-    if all.clone().any(|(_, attributes)| !attributes.is_empty()) {
+    if hashes.clone().any(|(_, attributes)| !attributes.is_empty()) {
         sources.push("'unsafe-hashes'");
     }
 
-    let mut known = BTreeSet::new();
-    let all = all.flat_map(|(elements, attributes)| elements.iter().chain(attributes));
-    sources.extend(all.map(String::as_str).filter(|it| known.insert(*it)));
+    let mut seen = BTreeSet::new();
+    let hashes = hashes.flat_map(|(elements, attributes)| elements.iter().chain(attributes));
+    sources.extend(hashes.map(String::as_str).filter(|hash| seen.insert(*hash)));
 
     if sources.is_empty() {
         "'none'".to_string()
@@ -155,13 +155,13 @@ pub struct Code {
 impl Code {
     /// Adds the `style` attributes of the formulas in `html`. Of all texts in a deck, only formulas
     /// may have any, so the rest need not be parsed.
-    pub fn add_formulas(&mut self, page: &str) {
+    pub fn add_formulas(&mut self, html: &str) {
         let end = "</math>";
-        let ends = memmem::find_iter(page.as_bytes(), end).map(|at| at + end.len());
+        let ends = memmem::find_iter(html.as_bytes(), end).map(|offset| offset + end.len());
 
         let mut from = 0;
         for end in ends {
-            let text = &page[from..end];
+            let text = &html[from..end];
             let formula = text.rfind("<math").map_or("", |start| &text[start..]);
             self.attributes.extend(Code::of(formula).attributes);
             from = end;
@@ -169,9 +169,9 @@ impl Code {
     }
 
     /// Collects the resources of a page with a browser's HTML tokenizer.
-    pub fn of(page: &str) -> Code {
+    pub fn of(html: &str) -> Code {
         let input = BufferQueue::default();
-        input.push_back(StrTendril::from_slice(page));
+        input.push_back(StrTendril::from_slice(html));
         let tokenizer = Tokenizer::new(Reader::default(), TokenizerOpts::default());
 
         // The sink never suspends the tokenizer, so one call consumes all input.
@@ -183,7 +183,7 @@ impl Code {
     fn add_attributes(&mut self, tag: &Tag) {
         // Other links, such as to a licence, are followed and not loaded.
         let is_loaded = |rel: &str| rel.contains("stylesheet") || rel.contains("icon");
-        let mut rels = tag.attrs.iter().filter(|it| &*it.name.local == "rel");
+        let mut rels = tag.attrs.iter().filter(|attr| &*attr.name.local == "rel");
         let is_loaded = rels.any(|rel| is_loaded(&rel.value.to_lowercase()));
 
         for attribute in &tag.attrs {
@@ -239,8 +239,8 @@ impl TokenSink for Reader {
                     _ => return TokenSinkResult::Continue,
                 };
 
-                let counts = kind != RawKind::Rcdata && !is_data(&tag);
-                *open = counts.then(String::new);
+                let needs_hash = kind != RawKind::Rcdata && !is_data(&tag);
+                *open = needs_hash.then(String::new);
                 return TokenSinkResult::RawData(kind);
             }
             Token::TagToken(tag) => match (open.take(), &*tag.name) {

@@ -13,16 +13,16 @@ pub const HEIGHT: u32 = 630;
 const LETTERS_MAX: usize = 200;
 
 /// Returns the file name of the preview image for the page with this file name.
-pub fn picture(page: &str) -> String {
-    page.trim_end_matches("html").to_string() + "png"
+pub fn picture(page_name: &str) -> String {
+    page_name.trim_end_matches("html").to_string() + "png"
 }
 
 impl Pages<'_> {
     /// Builds the link preview of a slide. `None` if the deck's URL is unknown, because previews
     /// need absolute URLs.
     pub(super) fn preview(&self, slide: &Slide) -> Option<Preview> {
-        let address = &self.deck.settings.address;
-        if address.is_empty() {
+        let base_url = &self.deck.settings.address;
+        if base_url.is_empty() {
             return None;
         }
 
@@ -41,10 +41,10 @@ impl Pages<'_> {
         };
 
         Some(Preview {
-            address: address.clone() + &slide.page,
+            address: base_url.clone() + &slide.page,
             title: title.to_string(),
             text: text.chars().take(LETTERS_MAX).collect(),
-            picture: address.clone() + &picture(&slide.page),
+            picture: base_url.clone() + &picture(&slide.page),
             width: WIDTH,
             height: HEIGHT,
         })

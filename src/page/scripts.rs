@@ -50,10 +50,10 @@ impl Scripts {
 
         // A custom player also replaces the smaller players, so that it is on every page that
         // plays.
-        let own = |path: &str| files.get(path).filter(|file| !built_in::is_ours(file));
+        let custom = |path: &str| files.get(path).filter(|file| !built_in::is_ours(file));
         for part in ["basic", "lists"] {
-            let is_own = own(&format!("bundles/{part}.js")).is_some();
-            if let Some(player) = own("bundles/player.js").filter(|_| !is_own) {
+            let is_custom = custom(&format!("bundles/{part}.js")).is_some();
+            if let Some(player) = custom("bundles/player.js").filter(|_| !is_custom) {
                 scripts.insert(part.to_string(), (player.clone(), OnceLock::new()));
             }
         }
@@ -84,8 +84,8 @@ fn with_words(script: &str, words: &Words) -> String {
 
     // Most identifiers in a minified script are shorter than any key, and need not be hashed.
     let shortest = words.keys().map(String::len).min().unwrap_or(0);
-    let is_part = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
-    let names = script.as_bytes().split(|byte| !is_part(byte));
+    let is_name_byte = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
+    let names = script.as_bytes().split(|byte| !is_name_byte(byte));
     let mentioned: FxHashSet<&[u8]> = names.filter(|name| name.len() >= shortest).collect();
 
     words.retain(|name, _| mentioned.contains(name.as_bytes()));
@@ -95,12 +95,12 @@ fn with_words(script: &str, words: &Words) -> String {
 /// Reports [`UNSAFE_SEQUENCES`] in a script.
 fn find_ends(source: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let text = source.text.to_ascii_lowercase();
-    for (end, instead) in ENDS {
-        if let Some(at) = text.find(end) {
-            let place = source.place(at..at + end.len());
-            let message = format!("browsers end a script at `{end}`, even inside a string");
-            let mistake = Diagnostic::mistake(place, message);
-            diagnostics.push(mistake.help(format!("write `{instead}`")));
+    for (sequence, replacement) in ENDS {
+        if let Some(offset) = text.find(sequence) {
+            let span = source.place(offset..offset + sequence.len());
+            let message = format!("browsers end a script at `{sequence}`, even inside a string");
+            let error = Diagnostic::mistake(span, message);
+            diagnostics.push(error.help(format!("write `{replacement}`")));
         }
     }
 }
@@ -113,7 +113,7 @@ mod tests {
 
     #[test]
     fn what_ends_a_script_is_a_mistake_with_a_place() {
-        for (text, places) in [
+        for (text, positions) in [
             ("let a = '</script>';", vec![(1, 10)]),
             ("\n  a('</SCRIPT x <!-- <script>')", vec![(2, 6), (2, 17)]),
             ("let a = '<\\/script> \\x3c!-- <script>';", vec![]),
@@ -121,8 +121,10 @@ mod tests {
             let source = Source::new("a", text);
             let mut diagnostics = Vec::new();
             find_ends(&source, &mut diagnostics);
-            let diagnostics = diagnostics.iter().map(|one| one.place.line_and_column());
-            assert_eq!(diagnostics.collect::<Vec<_>>(), places, "{text}");
+            let diagnostics = diagnostics
+                .iter()
+                .map(|diagnostic| diagnostic.place.line_and_column());
+            assert_eq!(diagnostics.collect::<Vec<_>>(), positions, "{text}");
         }
     }
 

@@ -28,10 +28,10 @@ impl<'t> SharedTexts<'t> {
     /// `html_with_images`.
     pub fn new(
         code: impl Iterator<Item = &'t str>,
-        with_images: impl Iterator<Item = &'t str>,
+        html_with_images: impl Iterator<Item = &'t str>,
     ) -> SharedTexts<'t> {
         let code = code.filter(|text| !text.is_empty());
-        let images = with_images.flat_map(images).map(|(_, image)| image);
+        let images = html_with_images.flat_map(images).map(|(_, image)| image);
         SharedTexts {
             code: code.map(Finder::new).collect(),
             images: images.collect(),
@@ -43,16 +43,16 @@ impl<'t> SharedTexts<'t> {
 
     /// Splits a page into a JSON array of literal strings and of indices into
     /// [`SharedStrings::used_strings`].
-    pub fn split(&mut self, pieces: impl Iterator<Item = &'t str>) -> Value {
-        let mut all = Vec::new();
-        for piece in pieces {
-            if !self.parts.contains_key(piece) {
-                let parts = self.parts_of(piece);
-                self.parts.insert(piece, parts);
+    pub fn split(&mut self, chunks: impl Iterator<Item = &'t str>) -> Value {
+        let mut output = Vec::new();
+        for chunk in chunks {
+            if !self.parts.contains_key(chunk) {
+                let parts = self.parts_of(chunk);
+                self.parts.insert(chunk, parts);
             }
-            all.extend_from_slice(&self.parts[piece]);
+            output.extend_from_slice(&self.parts[chunk]);
         }
-        all.into()
+        output.into()
     }
 
     /// Returns the shared strings of the pages that have been split.
@@ -64,18 +64,18 @@ impl<'t> SharedTexts<'t> {
         let mut parts: Vec<Value> = Vec::new();
         let mut end = 0;
 
-        for (at, shared) in self.find(text) {
+        for (offset, shared) in self.find(text) {
             // A short style can occur inside a longer one that has already matched.
-            if at < end {
+            if offset < end {
                 continue;
             }
 
-            let position = *self.positions.entry(shared).or_insert_with(|| {
+            let index = *self.positions.entry(shared).or_insert_with(|| {
                 self.used.push(shared);
                 self.used.len() - 1
             });
-            parts.extend([text[end..at].into(), position.into()]);
-            end = at + shared.len();
+            parts.extend([text[end..offset].into(), index.into()]);
+            end = offset + shared.len();
         }
 
         parts.push(text[end..].into());
@@ -89,11 +89,13 @@ impl<'t> SharedTexts<'t> {
         found.retain(|(_, image)| self.images.contains(image));
 
         for finder in &self.code {
-            let places = finder.find_iter(text.as_bytes());
-            found.extend(places.map(|at| (at, &text[at..at + finder.needle().len()])));
+            let offsets = finder.find_iter(text.as_bytes());
+            found.extend(
+                offsets.map(|offset| (offset, &text[offset..offset + finder.needle().len()])),
+            );
         }
 
-        found.sort_by_key(|(at, shared)| (*at, Reverse(shared.len())));
+        found.sort_by_key(|(offset, shared)| (*offset, Reverse(shared.len())));
         found
     }
 }
@@ -101,8 +103,8 @@ impl<'t> SharedTexts<'t> {
 /// Finds the data URLs in `html`, each with its offset.
 fn images(html: &str) -> impl Iterator<Item = (usize, &str)> {
     html.match_indices(IMAGE).filter_map(|(quote, _)| {
-        let (address, _) = html[quote + 1..].split_once('"')?;
-        Some((quote + 1, address))
+        let (url, _) = html[quote + 1..].split_once('"')?;
+        Some((quote + 1, url))
     })
 }
 

@@ -70,19 +70,19 @@ impl<'a> Pages<'a> {
         languages: Vec<OtherLanguage>,
     ) -> Pages<'a> {
         let settings = &deck.settings;
-        let form = if templates.has_own_code {
+        let encoding = if templates.has_own_code {
             order::Form::Long
         } else {
             order::Form::Short
         };
-        let words = DeckWords {
+        let context = DeckWords {
             title: settings.title.clone(),
             description: settings.description.clone(),
             author: settings.author.clone(),
             language: settings.language.clone(),
             direction: Direction::of(&settings.language),
-            states: order::states(&deck.slides, form),
-            pages: order::names(&deck.slides, form),
+            states: order::states(&deck.slides, encoding),
+            pages: order::names(&deck.slides, encoding),
             last: deck.slides.last().map_or(0, |slide| slide.number),
             footer: deck.footer.html.clone(),
             logo: !deck.logo.is_empty(),
@@ -96,8 +96,8 @@ impl<'a> Pages<'a> {
         Pages {
             deck,
             looks,
-            filled: Value::from_serializable(&words),
-            words,
+            filled: Value::from_serializable(&context),
+            words: context,
             templates,
             series,
             printed: deck.slides.iter().map(|_| OnceLock::new()).collect(),
@@ -114,14 +114,14 @@ impl<'a> Pages<'a> {
     /// Renders the page of the slide at `index`.
     pub fn slide(
         &self,
-        nth: usize,
+        index: usize,
         scenes: &[Option<&Scene>],
         diagnostics: &mut Diagnostics,
     ) -> Option<Sealed> {
-        let mut inside = Vec::new();
-        let words = self.slide_page(nth, scenes, &mut inside);
-        let mut page = self.templates.fill("page.html", &words, diagnostics)?;
-        page.code.styles.append(&mut inside);
+        let mut style_hashes = Vec::new();
+        let context = self.slide_page(index, scenes, &mut style_hashes);
+        let mut page = self.templates.fill("page.html", &context, diagnostics)?;
+        page.code.styles.append(&mut style_hashes);
 
         // In full screen, a page shows the next slides in a frame.
         Some(seal_around(page, &[]))
@@ -131,7 +131,7 @@ impl<'a> Pages<'a> {
     /// current page, and keeps the query and the fragment, which describe the run.
     pub fn moved(&self, slide: &Slide, diagnostics: &mut Diagnostics) -> Option<Sealed> {
         let head = self.head(self.title(slide), "".into(), "".into());
-        let words = MovedPage {
+        let context = MovedPage {
             head,
             page: &slide.page,
             script: format!(
@@ -140,7 +140,7 @@ impl<'a> Pages<'a> {
             ),
         };
 
-        let page = self.templates.fill("moved.html", &words, diagnostics)?;
+        let page = self.templates.fill("moved.html", &context, diagnostics)?;
         Some(seal(page))
     }
 
@@ -148,37 +148,38 @@ impl<'a> Pages<'a> {
     /// elements, their hashes are added to `style_hashes`.
     fn slide_page(
         &self,
-        nth: usize,
+        index: usize,
         scenes: &[Option<&Scene>],
-        inside: &mut Vec<String>,
+        style_hashes: &mut Vec<String>,
     ) -> SlidePage<'_> {
         let slides = &self.deck.slides;
-        let (slide, scene) = (&slides[nth], scenes[nth]);
+        let (slide, scene) = (&slides[index], scenes[index]);
         let scripts = &self.templates.scripts;
         let (caption, images) = shown(slide, scene);
-        let is_cover = self.is_cover(nth);
+        let is_cover = self.is_cover(index);
 
-        let before = nth.checked_sub(1).filter(|_| slide.ways.back);
-        let before = before.map(|before| end_of(&slides[before], scenes[before]));
-        let after = slides.get(nth + 1).filter(|_| slide.ways.on);
-        let after = after.map(|after| after.page.clone());
-        let is_last = nth + 1 == slides.len();
+        let previous = index.checked_sub(1).filter(|_| slide.ways.back);
+        let previous = previous.map(|previous| end_of(&slides[previous], scenes[previous]));
+        let following = slides.get(index + 1).filter(|_| slide.ways.on);
+        let following = following.map(|following| following.page.clone());
+        let is_last = index + 1 == slides.len();
         let next_deck = self.next_deck().filter(|_| is_last);
 
-        let casts = scene.map_or(Vec::new(), |scene| self.other_casts(scene, inside));
+        let casts = scene.map_or(Vec::new(), |scene| self.other_casts(scene, style_hashes));
         let mut picture = scene.map(|scene| stage::draw(scene, self.looks, "picture"));
         let is_plain = scene.is_none() && !is_cover;
-        let is_opening = is_plain && images.is_none() && opens(nth, &caption, &slide.caption.text);
-        let mut of_picture = picture
+        let is_opening =
+            is_plain && images.is_none() && opens(index, &caption, &slide.caption.text);
+        let mut picture_css = picture
             .as_ref()
             .map(|picture| arrangements(picture, is_cover));
         if let Some(picture) = picture.as_mut().filter(|_| !casts.is_empty()) {
             // The player may swap the picture for that of another cast, so its CSS must go with it.
-            let style = of_picture.take().unwrap_or_default();
-            picture.svg = with_style(&picture.svg, &style, inside);
+            let style = picture_css.take().unwrap_or_default();
+            picture.svg = with_style(&picture.svg, &style, style_hashes);
         }
         let sizes = sizes(self.heading(slide), &caption, scene);
-        let style = self.style_of(nth, scenes, sizes, of_picture.unwrap_or_default());
+        let style = self.style_of(index, scenes, sizes, picture_css.unwrap_or_default());
 
         let play = scene.and_then(|scene| scene.play.as_ref());
         let play = play.map(|play| play_words(play, casts, self.looks, self.scene_mode));
@@ -203,33 +204,33 @@ impl<'a> Pages<'a> {
                 opens: is_opening,
                 beside: false,
                 columns: template_columns(slide),
-                prev: before,
-                next: after.or_else(|| next_deck.as_ref().map(|onward| onward.page.clone())),
-                first: nth == 0,
+                prev: previous,
+                next: following.or_else(|| next_deck.as_ref().map(|link| link.page.clone())),
+                first: index == 0,
                 onward: next_deck.or_else(|| self.all_decks().filter(|_| is_last)),
                 reset: slide.ways.reset,
-                hint: self.has_hint(nth, scenes),
+                hint: self.has_hint(index, scenes),
                 stage: picture.map(|picture| picture.svg).or(images),
                 described: scene.map(describe::describe).unwrap_or_default(),
                 play,
             },
-            sheet: scene.map(|scene| self.styled_sheet(nth, scene)),
+            sheet: scene.map(|scene| self.styled_sheet(index, scene)),
         }
     }
 
     /// Draws the scene with each other cast that readers may choose.
-    fn other_casts(&self, scene: &Scene, inside: &mut Vec<String>) -> Vec<OtherCast> {
-        let drawn = scene.other_casts().into_iter().filter_map(|nth| {
-            let other = &scene.play.as_ref()?.turned[nth];
-            let play = other.play.as_ref()?;
+    fn other_casts(&self, scene: &Scene, style_hashes: &mut Vec<String>) -> Vec<OtherCast> {
+        let drawn = scene.other_casts().into_iter().filter_map(|index| {
+            let variant = &scene.play.as_ref()?.turned[index];
+            let play = variant.play.as_ref()?;
             let counts = play.program.role_ids();
             let counts = counts.map(|role| play.cluster.of(role).count().to_string());
 
-            let picture = stage::draw(other, self.looks, "picture");
+            let picture = stage::draw(variant, self.looks, "picture");
             Some(OtherCast {
                 cast: counts.collect::<Vec<_>>().join(","),
-                picture: with_style(&picture.svg, &arrangements(&picture, false), inside),
-                described: describe::describe(other),
+                picture: with_style(&picture.svg, &arrangements(&picture, false), style_hashes),
+                described: describe::describe(variant),
             })
         });
         drawn.collect()
@@ -239,13 +240,13 @@ impl<'a> Pages<'a> {
     /// texts and its picture.
     fn style_of(
         &self,
-        nth: usize,
+        index: usize,
         scenes: &[Option<&Scene>],
-        mut of_texts: String,
-        of_picture: String,
+        mut text_css: String,
+        picture_css: String,
     ) -> Value {
-        let (slide, scene) = (&self.deck.slides[nth], scenes[nth]);
-        let is_cover = self.is_cover(nth);
+        let (slide, scene) = (&self.deck.slides[index], scenes[index]);
+        let is_cover = self.is_cover(index);
         let is_drawn = scene.is_some();
         let plays = scene.is_some_and(|scene| scene.play.is_some());
 
@@ -266,7 +267,7 @@ impl<'a> Pages<'a> {
                 scene.is_some_and(|scene| scene.history.is_some()),
             ),
             ("player", plays),
-            ("hint", self.has_hint(nth, scenes)),
+            ("hint", self.has_hint(index, scenes)),
             ("paper", is_drawn),
             ("cover-sheet", is_drawn && is_cover),
         ]
@@ -277,35 +278,36 @@ impl<'a> Pages<'a> {
 
         if slide.opacity < 1.0 {
             let opacity = number(slide.opacity);
-            of_texts.insert_str(0, &format!("[role=status]{{opacity:{opacity}}}"));
+            text_css.insert_str(0, &format!("[role=status]{{opacity:{opacity}}}"));
         }
         self.written(SlideStyle {
             parts,
-            of_texts,
-            of_picture,
+            of_texts: text_css,
+            of_picture: picture_css,
         })
     }
 
     /// Concatenates the CSS for `style` once, so that all slides with this style share one string.
     fn written(&self, style: SlideStyle) -> Value {
-        let mut known = self.styles.lock().unwrap_or_else(PoisonError::into_inner);
-        let text = known.entry(style).or_insert_with_key(|style| {
+        let mut cache = self.styles.lock().unwrap_or_else(PoisonError::into_inner);
+        let text = cache.entry(style).or_insert_with_key(|style| {
             let parts = self.templates.styles.with(&style.parts);
             Value::safe_string(&(parts + &style.of_texts + &self.deck.logo + &style.of_picture))
         });
         text.clone()
     }
 
-    fn is_cover(&self, nth: usize) -> bool {
-        nth == 0 && self.deck.slides[nth].title.text.is_empty()
+    fn is_cover(&self, index: usize) -> bool {
+        index == 0 && self.deck.slides[index].title.text.is_empty()
     }
 
     /// Whether a slide shows the legend for its picture: the first one that plays does, not
     /// counting the cover.
-    fn has_hint(&self, nth: usize, scenes: &[Option<&Scene>]) -> bool {
-        let plays =
-            |nth| !self.is_cover(nth) && scenes[nth].is_some_and(|scene| scene.play.is_some());
-        plays(nth) && !(0..nth).any(plays)
+    fn has_hint(&self, index: usize, scenes: &[Option<&Scene>]) -> bool {
+        let plays = |index| {
+            !self.is_cover(index) && scenes[index].is_some_and(|scene| scene.play.is_some())
+        };
+        plays(index) && !(0..index).any(plays)
     }
 
     /// Returns the link to the start of the next deck, if there is one.
@@ -327,13 +329,13 @@ impl<'a> Pages<'a> {
         })
     }
 
-    pub(super) fn head(&self, title: String, style: Value, first: Value) -> PageHead<'_> {
+    pub(super) fn head(&self, title: String, style: Value, early_script: Value) -> PageHead<'_> {
         PageHead {
             deck: &self.filled,
             title,
             policy: PLACEHOLDER,
             style,
-            first,
+            first: early_script,
             preview: None,
         }
     }
@@ -463,12 +465,12 @@ pub(super) fn texts<'s>(
 ) -> impl Iterator<Item = &'s str> {
     let play = scene.and_then(|scene| scene.play.as_ref());
     let beats = play.into_iter().flat_map(|play| &play.story.beats);
-    let told = beats.map(|beat| beat.html.as_str());
+    let sentences = beats.map(|beat| beat.html.as_str());
     let about = play.map(|play| play.about.as_str());
 
     let columns = slide.texts_where(SlideColumn::is_public_text);
     let all = columns.flat_map(|(_, text)| [&text.html, &text.images]);
-    all.map(String::as_str).chain(told).chain(about)
+    all.map(String::as_str).chain(sentences).chain(about)
 }
 
 /// Counts the steps within a slide: the beats of its story, or the list items that are revealed one
@@ -494,12 +496,17 @@ pub fn points(slide: &Slide, scene: Option<&Scene>) -> usize {
     }
 
     let mut depth = 0;
-    let is_point = |part: &&str| {
+    let is_top_level_item = |part: &&str| {
         depth += i32::from(part.starts_with("li>")) - i32::from(part.starts_with("/li>"));
         depth == 1 && part.starts_with("li>")
     };
 
-    slide.caption.html.split('<').filter(is_point).count()
+    slide
+        .caption
+        .html
+        .split('<')
+        .filter(is_top_level_item)
+        .count()
 }
 
 /// The maximum number of words below the headline of a slide that opens a deck.
@@ -507,11 +514,11 @@ const OPENING_WORDS_MAX: usize = 20;
 
 /// Whether a slide only introduces what follows: it has nothing but a headline, or it is the first
 /// one and has little more.
-fn opens(nth: usize, caption: &str, text: &str) -> bool {
+fn opens(index: usize, caption_html: &str, caption_text: &str) -> bool {
     let mut tags = ["<li", "<table", "<pre", "display=\"block\""].iter();
-    let has_only_lines = !tags.any(|tag| caption.contains(tag));
-    let is_short = text.split_whitespace().count() <= OPENING_WORDS_MAX;
-    caption.is_empty() || nth == 0 && has_only_lines && is_short
+    let has_only_lines = !tags.any(|tag| caption_html.contains(tag));
+    let is_short = caption_text.split_whitespace().count() <= OPENING_WORDS_MAX;
+    caption_html.is_empty() || index == 0 && has_only_lines && is_short
 }
 
 /// Returns the CSS rules that set `--fits`: the largest font sizes at which the headline and the
@@ -524,15 +531,15 @@ fn sizes(heading: &str, caption: &str, scene: Option<&Scene>) -> String {
     };
 
     let beats = scene.play.iter().flat_map(|play| &play.story.beats);
-    let told = beats.map(|beat| beat.html.as_str());
+    let sentences = beats.map(|beat| beat.html.as_str());
     let short = [caption].into_iter().filter(|html| length(html) == 1);
-    let size = units(fit::sentences(short.chain(told)));
+    let size = units(fit::sentences(short.chain(sentences)));
     format!("h1{{--fits:{headline}}}[role=status],#told{{--fits:{size}}}")
 }
 
 /// Inserts a `<style>` as the first child of `svg`, and adds its hash to `style_hashes`.
-fn with_style(svg: &str, style: &str, inside: &mut Vec<String>) -> String {
-    inside.push(policy::source(style));
+fn with_style(svg: &str, style: &str, style_hashes: &mut Vec<String>) -> String {
+    style_hashes.push(policy::source(style));
     svg.replacen('>', &format!("><style>{style}</style>"), 1)
 }
 
@@ -543,15 +550,15 @@ fn arrangements(picture: &Picture, is_cover: bool) -> String {
     let Picture {
         wide, beside, tall, ..
     } = picture;
-    let rules = |name: &str, more: &str| {
+    let rules = |name: &str, layout_css: &str| {
         format!(
             ".stage .wide,.stage .beside,.stage .tall{{display:none}}\
-             .stage .{name}{{display:inline}}{more}"
+             .stage .{name}{{display:inline}}{layout_css}"
         )
     };
 
     // The picture gets the width of the window without its margins, which is about 25/27 of it.
-    let from_wide = if is_cover {
+    let wide_breakpoint = if is_cover {
         i32::MAX
     } else {
         wide.width_min * 27 / 25
@@ -559,7 +566,7 @@ fn arrangements(picture: &Picture, is_cover: bool) -> String {
 
     // In a short window, `pictured.css` gives the picture up to 72 % of the width, from 33rem (528
     // pixels) on. Text may shrink to 90 % there, so that more of the picture is visible.
-    let from_low = (beside.width_min * 90 / 72).max(528);
+    let short_breakpoint = (beside.width_min * 90 / 72).max(528);
 
     let narrower = if is_cover {
         format!("@media {WIDE}{{{}}}", rules("beside", &beside.style))
@@ -573,7 +580,7 @@ fn arrangements(picture: &Picture, is_cover: bool) -> String {
     // Print always uses the wide layout, so the others are under `@media screen`.
     format!(
         "{}@media screen{{@media {UPRIGHT}{{{}}}@media {SQUARE} and (max-aspect-ratio: 29/20), \
-         {WIDE} and (max-width: {from_wide}px), {LOW} and (min-width: {from_low}px){{{}}}\
+         {WIDE} and (max-width: {wide_breakpoint}px), {LOW} and (min-width: {short_breakpoint}px){{{}}}\
          {narrower}}}",
         wide.style,
         rules("tall", &tall.style),
@@ -585,7 +592,7 @@ fn arrangements(picture: &Picture, is_cover: bool) -> String {
 /// `web/reader/say.js` has the same limits.
 pub fn length(text: &str) -> usize {
     let words = text.split_whitespace().count();
-    1 + [25, 40, 70].iter().filter(|most| words > **most).count()
+    1 + [25, 40, 70].iter().filter(|limit| words > **limit).count()
 }
 
 fn play_words(
@@ -600,7 +607,7 @@ fn play_words(
         .map(|(claim, yes, no)| judgment(play, claim, yes, no).to_string());
 
     let label = |label: &String| play.whole.label(label);
-    let lacking: Vec<LabelId> = play
+    let disabled: Vec<LabelId> = play
         .whole
         .labels
         .iter()
@@ -616,7 +623,7 @@ fn play_words(
         story: story.into_iter().map(|moment| moment.sentence).collect(),
         told: told(play),
         about: play.about.clone(),
-        listing: listing::listing(&play.whole, &lacking, &switches, looks),
+        listing: listing::listing(&play.whole, &disabled, &switches, looks),
         answers: answers(play),
         controls: control_texts(play),
         values: !play.controls.values.is_empty(),
@@ -650,16 +657,16 @@ fn numbers(play: &Play) -> Vec<NumberWords> {
 /// `no`. An isolated actor is up but cannot answer; if counting it as down changes the verdict,
 /// there is none. `web/player/judges.js` does the same for later states.
 fn judgment<'p>(play: &Play, claim: &Claim, yes: &'p str, no: &'p str) -> &'p str {
-    let mut reached = play.opening.clone();
-    for actor in reached.actors.iter_mut() {
+    let mut reachable = play.opening.clone();
+    for actor in reachable.actors.iter_mut() {
         actor.alive &= !actor.is_cut_off();
     }
 
-    let [holds, holds_anyway] = [&play.opening, &reached]
+    let [holds, holds_without_isolated] = [&play.opening, &reachable]
         .map(|world| claims::holds_in(play.rules(), &claim.condition, world).ok());
 
     match holds {
-        _ if holds != holds_anyway => "",
+        _ if holds != holds_without_isolated => "",
         Some(true) => yes,
         Some(false) => no,
         None => show::MISSING,
@@ -676,9 +683,9 @@ fn sentence(beat: &Beat) -> String {
 }
 
 /// Returns the sentence of a beat as HTML, followed by the verdict if the run reaches one in it.
-pub(super) fn judged_sentence(play: &Play, nth: usize) -> String {
-    let sentence = sentence(&play.story.beats[nth]);
-    match play.story.comes_to(nth) {
+pub(super) fn judged_sentence(play: &Play, beat_index: usize) -> String {
+    let sentence = sentence(&play.story.beats[beat_index]);
+    match play.story.comes_to(beat_index) {
         Some(verdict) => format!("{sentence} {}", escaped(&verdict.words)),
         None => sentence,
     }
@@ -691,9 +698,9 @@ fn told(play: &Play) -> Vec<String> {
         .beats
         .iter()
         .enumerate()
-        .map(|(nth, beat)| {
+        .map(|(index, beat)| {
             if play.story.is_said() && beat.say.is_none() {
-                judged_sentence(play, nth)
+                judged_sentence(play, index)
             } else {
                 sentence(beat)
             }
@@ -713,11 +720,11 @@ pub(super) fn answers(play: &Play) -> Vec<AnswerWords> {
 }
 
 fn dare_words(play: &Play, dare: &Dare) -> DareWords {
-    let least = dare.run.as_ref().map(|run| run.len().to_string());
+    let fewest_moves = dare.run.as_ref().map(|run| run.len().to_string());
     let never = play.controls.never.as_ref().map(|never| never.html.clone());
-    let least = least.map(|n| play.words.with("possible_in", &[("n", &n)]));
+    let fewest_moves = fewest_moves.map(|n| play.words.with("possible_in", &[("n", &n)]));
     DareWords {
-        least: least.unwrap_or_default(),
+        least: fewest_moves.unwrap_or_default(),
         never: never.unwrap_or_else(|| escaped(play.words.of("nobody_can"))),
     }
 }
@@ -742,22 +749,22 @@ fn endings(play: &Play) -> Vec<EndingWords> {
 
 /// Whether the page would play a run. The runs come from the cache of search results, a file that
 /// anyone could have edited.
-fn can_be_played(play: &Play, run: &str) -> bool {
-    link::read(run).is_some_and(|(seed, clicks)| {
+fn can_be_played(play: &Play, run_fragment: &str) -> bool {
+    link::read(run_fragment).is_some_and(|(seed, clicks)| {
         seed < play.timings.len() && clicks.iter().all(|click| link::is_allowed(play, click))
     })
 }
 
 /// Formats an outcome from [`claims::outcome_in`] in the language of the page: `learnt 1 and 2`.
-fn ending(words: &Words, word: &str, outcome: &str) -> String {
+fn ending(words: &Words, label: &str, outcome: &str) -> String {
     if outcome == claims::NO_VALUE {
-        return words.with("ends_with_none", &[("word", word)]);
+        return words.with("ends_with_none", &[("word", label)]);
     }
 
-    let all = outcome
+    let values = outcome
         .split(claims::BETWEEN_VALUES)
         .map(|value| words.value(value).to_string());
-    format!("{word} {}", words.joined(all))
+    format!("{label} {}", words.joined(values))
 }
 
 #[cfg(test)]
@@ -771,14 +778,14 @@ mod tests {
     fn an_ending_is_told_in_the_language_of_its_page() {
         let sources = built_in::sources();
         let source = |language| Arc::clone(&sources[&words::file(language)]);
-        let told = |language, word, outcome| {
+        let label = |language, word, outcome| {
             let mut diagnostics = Diagnostics::new();
             let words = Words::read(language, &source(language), &source("en"), &mut diagnostics);
             ending(&words, word, outcome)
         };
-        assert_eq!(told("en", "learnt", "none"), "nothing learnt");
-        assert_eq!(told("en", "learnt", "1 and 2"), "learnt 1 and 2");
-        assert_eq!(told("de", "gelernt", "none"), "nichts gelernt");
-        assert_eq!(told("de", "gelernt", "1 and 2"), "gelernt 1 und 2");
+        assert_eq!(label("en", "learnt", "none"), "nothing learnt");
+        assert_eq!(label("en", "learnt", "1 and 2"), "learnt 1 and 2");
+        assert_eq!(label("de", "gelernt", "none"), "nichts gelernt");
+        assert_eq!(label("de", "gelernt", "1 and 2"), "gelernt 1 und 2");
     }
 }

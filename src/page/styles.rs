@@ -15,22 +15,22 @@ pub struct Styles(BTreeMap<String, (Arc<Source>, OnceLock<String>)>);
 
 impl Styles {
     /// Collects the style sheets among `files`, with the file at the path `theme` as the theme.
-    pub fn new(files: &TemplateFiles, theme: &str) -> Styles {
+    pub fn new(files: &TemplateFiles, theme_path: &str) -> Styles {
         // Otherwise the built-in rules would come later and override those of the custom file.
-        let is_whole = former::has_whole_slide_style(files);
+        let is_unsplit = former::has_whole_slide_style(files);
         let mut styles = BTreeMap::new();
         for (path, file) in files {
             let name = path.strip_prefix("style/");
             let Some(name) = name.and_then(|name| name.strip_suffix(".css")) else {
                 continue;
             };
-            if !is_whole || !former::PARTS_OF_SLIDE_STYLE.contains(&name) {
+            if !is_unsplit || !former::PARTS_OF_SLIDE_STYLE.contains(&name) {
                 styles.insert(name.to_string(), (file.clone(), OnceLock::new()));
             }
         }
 
-        if let Some(theme) = files.get(theme) {
-            styles.insert("theme".to_string(), (theme.clone(), OnceLock::new()));
+        if let Some(theme_path) = files.get(theme_path) {
+            styles.insert("theme".to_string(), (theme_path.clone(), OnceLock::new()));
         }
         Styles(styles)
     }
@@ -68,17 +68,17 @@ impl Styles {
 fn ours(file: &Source) -> String {
     static KNOWN: Mutex<BTreeMap<String, String>> = Mutex::new(BTreeMap::new());
 
-    let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut cache = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
     let prepared = || older::with_fallbacks(&without_spaces(&shortened(&file.text)));
-    known
+    cache
         .entry(file.path.clone())
         .or_insert_with(prepared)
         .clone()
 }
 
 /// Removes indentation, and comments that start a line. A `/*` later in a line may be in a string.
-fn shortened(text: &str) -> String {
-    let lines: String = text.lines().flat_map(|line| ["\n", line.trim()]).collect();
+fn shortened(css: &str) -> String {
+    let lines: String = css.lines().flat_map(|line| ["\n", line.trim()]).collect();
 
     let mut parts = lines.split("\n/*");
     let first = parts.next().unwrap_or_default();

@@ -25,7 +25,7 @@ impl Pages<'_> {
         &self,
         scenes: &[Option<&Scene>],
         has_notes: bool,
-        found: &mut Diagnostics,
+        diagnostics: &mut Diagnostics,
     ) -> Option<Sealed> {
         let templates = self.templates;
         let notes = self
@@ -40,8 +40,8 @@ impl Pages<'_> {
 
         let mut talk = json!({ "hasNotes": has_notes });
         talk["pages"] = self.list(scenes, has_notes, |_| None).into();
-        let words = self.talk_words(&style, &talk, Vec::new(), false);
-        let page = templates.fill("present.html", &words, found)?;
+        let context = self.talk_words(&style, &talk, Vec::new(), false);
+        let page = templates.fill("present.html", &context, diagnostics)?;
         Some(seal_around(page, &[]))
     }
 
@@ -52,14 +52,18 @@ impl Pages<'_> {
         scenes: &[Option<&Scene>],
         pages: &BTreeMap<&str, &Sealed>,
         has_notes: bool,
-        found: &mut Diagnostics,
+        diagnostics: &mut Diagnostics,
     ) -> Option<Sealed> {
         let templates = self.templates;
         let scripts =
             ["first", "reader", "basic", "lists", "player"].map(|name| templates.scripts.get(name));
         let scripts = scripts.iter().filter_map(|script| script.as_str());
         let code = scripts.chain(templates.styles.used());
-        let images = self.deck.slides.iter().map(|it| it.caption.images.as_str());
+        let images = self
+            .deck
+            .slides
+            .iter()
+            .map(|slide| slide.caption.images.as_str());
 
         let mut shared = SharedTexts::new(code.chain([self.deck.logo.as_str()]), images);
         let mut html = |name: &str| Some(shared.split(pages.get(name)?.html.pieces()));
@@ -71,11 +75,11 @@ impl Pages<'_> {
 
         let style = self.paper_style(scenes) + templates.styles.get("present");
         let sheets = self.sheets(scenes, has_notes);
-        let words = self.talk_words(&style, &talk, sheets, has_notes);
-        let page = templates.fill("deck.html", &words, found)?;
+        let context = self.talk_words(&style, &talk, sheets, has_notes);
+        let page = templates.fill("deck.html", &context, diagnostics)?;
 
-        let inner: Vec<&Sealed> = pages.values().copied().collect();
-        Some(seal_around(page, &inner))
+        let embedded: Vec<&Sealed> = pages.values().copied().collect();
+        Some(seal_around(page, &embedded))
     }
 
     fn talk_words<'s>(
@@ -103,7 +107,7 @@ impl Pages<'_> {
         &self,
         scenes: &[Option<&Scene>],
         has_notes: bool,
-        mut html: impl FnMut(&str) -> Option<Value>,
+        mut page_html: impl FnMut(&str) -> Option<Value>,
     ) -> Vec<Value> {
         self.deck
             .slides
@@ -121,8 +125,8 @@ impl Pages<'_> {
                 if has_notes {
                     page["notes"] = slide.notes.text.as_str().into();
                 }
-                if let Some(html) = html(&slide.page) {
-                    page["html"] = html;
+                if let Some(page_html) = page_html(&slide.page) {
+                    page["html"] = page_html;
                 }
                 page
             })

@@ -50,17 +50,17 @@ pub fn theme(name: &str) -> String {
 }
 
 /// Fills the placeholders of a sentence, for the filter `filled`: `words.slide_n | filled(n=3)`.
-fn fill_in(sentence: &str, parts: &Kwargs) -> String {
-    let parts: Vec<(String, String)> = parts
+fn fill_in(sentence: &str, arguments: &Kwargs) -> String {
+    let arguments: Vec<(String, String)> = arguments
         .iter()
-        .map(|(name, part)| (name.to_string(), part.to_string()))
+        .map(|(name, value)| (name.to_string(), value.to_string()))
         .collect();
 
-    let parts: Vec<(&str, &str)> = parts
+    let arguments: Vec<(&str, &str)> = arguments
         .iter()
-        .map(|(name, part)| (&**name, &**part))
+        .map(|(name, value)| (&**name, &**value))
         .collect();
-    words::filled(sentence, &parts)
+    words::filled(sentence, &arguments)
 }
 
 impl Templates {
@@ -114,7 +114,7 @@ impl Templates {
 
     /// Warns if a page rendered from `template` has no content security policy. Anything injected
     /// into such a page could run freely, which is unlikely to be intended.
-    fn miss_policy(&self, name: &str, page: &Contents, diagnostics: &mut Diagnostics) {
+    fn miss_policy(&self, template: &str, page: &Contents, diagnostics: &mut Diagnostics) {
         if page.own().any(policy::has_place) {
             return;
         }
@@ -124,7 +124,7 @@ impl Templates {
             .files
             .get("partials/head.html")
             .filter(|source| !source.text.contains("policy"));
-        let Some(source) = head.or_else(|| self.files.get(name)) else {
+        let Some(source) = head.or_else(|| self.files.get(template)) else {
             return;
         };
 
@@ -133,47 +133,47 @@ impl Templates {
                     to its head, before the title";
         let warning = Diagnostic::warning(source.place(0..0), message).help(help);
         // Every slide is rendered from the same template, but one warning is enough.
-        let is_same = |one: &Diagnostic| one.message == message && one.place == warning.place;
+        let is_same = |other: &Diagnostic| other.message == message && other.place == warning.place;
         if !diagnostics.iter().any(is_same) {
             diagnostics.push(warning);
         }
     }
 
     /// Collects the scripts and styles of a page that was rendered with `context`.
-    fn code(&self, page: &Contents, words: &Context) -> Code {
+    fn code(&self, page: &Contents, context: &Context) -> Code {
         // Custom templates may contain anything, so the page has to be parsed.
         if self.has_own {
             return Code::of(&page.text());
         }
 
         // The built-in ones contain only these variables and the texts of the deck.
-        let sources = |names: &[&str]| {
+        let hashes = |names: &[&str]| {
             let texts = names
                 .iter()
-                .filter_map(|name| words.get(name))
+                .filter_map(|name| context.get(name))
                 .filter(|text| !contents::text_of(text).is_empty());
             texts.map(|text| self.sources.source(text)).collect()
         };
-        let mut code = Code {
-            styles: sources(STYLES),
-            scripts: sources(SCRIPTS),
+        let mut resources = Code {
+            styles: hashes(STYLES),
+            scripts: hashes(SCRIPTS),
             ..Code::default()
         };
 
-        page.own().for_each(|part| code.add_formulas(part));
-        code
+        page.own().for_each(|chunk| resources.add_formulas(chunk));
+        resources
     }
 
     /// Warns about each URL that a custom template tries to load, because the policy blocks it.
-    fn load(&self, name: &str, addresses: &[String], diagnostics: &mut Diagnostics) {
-        for address in addresses {
-            let place = own(&self.files).find_map(|file| {
-                let start = file.text.find(address)?;
-                Some(file.place(start..start + address.len()))
+    fn load(&self, template: &str, urls: &[String], diagnostics: &mut Diagnostics) {
+        for url in urls {
+            let span = own(&self.files).find_map(|file| {
+                let start = file.text.find(url)?;
+                Some(file.place(start..start + url.len()))
             });
-            let place = place.unwrap_or_else(|| self::place(&self.files, name));
+            let span = span.unwrap_or_else(|| self::place(&self.files, template));
 
-            let warning = will_not_load(address, place);
+            let warning = will_not_load(url, span);
             if !diagnostics.contains(&warning) {
                 diagnostics.push(warning);
             }
@@ -183,29 +183,31 @@ impl Templates {
     /// Renders the template `name`. On failure, adds the error to `diagnostics` and returns `None`.
     pub fn fill(
         &self,
-        name: &str,
-        words: &impl Serialize,
+        template: &str,
+        variables: &impl Serialize,
         diagnostics: &mut Diagnostics,
     ) -> Option<Unsealed> {
-        let context = Context::from_serialize(words);
+        let context = Context::from_serialize(variables);
         let context =
             context.expect("words, numbers and lists of them are what a template can hold");
 
         // Most of a page is scripts and styles, which it shares with other pages.
         let code = STYLES.iter().chain(SCRIPTS);
-        let code = code.filter_map(|name| context.get(name));
+        let code = code.filter_map(|template| context.get(template));
         let deck = context.get("deck");
-        let lists = LISTS.iter().filter_map(|name| deck?.get_from_path(name));
+        let lists = LISTS
+            .iter()
+            .filter_map(|template| deck?.get_from_path(template));
 
-        let mut written = Written::sharing(code.chain(lists));
-        let rendered = self.tera.render_to(name, &context, &mut written);
-        let rendered = rendered.map_err(|error| diagnostic(&error, &self.files, name));
-        rendered.map_err(|mistake| diagnostics.push(mistake)).ok()?;
-        let html = written.finish();
+        let mut writer = Written::sharing(code.chain(lists));
+        let rendered = self.tera.render_to(template, &context, &mut writer);
+        let rendered = rendered.map_err(|error| diagnostic(&error, &self.files, template));
+        rendered.map_err(|failure| diagnostics.push(failure)).ok()?;
+        let html = writer.finish();
 
-        self.miss_policy(name, &html, diagnostics);
+        self.miss_policy(template, &html, diagnostics);
         let code = self.code(&html, &context);
-        self.load(name, &code.addresses, diagnostics);
+        self.load(template, &code.addresses, diagnostics);
         Some(Unsealed { html, code })
     }
 }
@@ -214,39 +216,39 @@ impl Templates {
 fn find_loads(style: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let text = &style.text;
     let starts = ["url(", "@import "].map(|start| text.match_indices(start));
-    for (at, start) in starts.into_iter().flatten() {
-        let rest = &text[at + start.len()..];
-        let address = rest
+    for (offset, start) in starts.into_iter().flatten() {
+        let rest = &text[offset + start.len()..];
+        let url = rest
             .split([')', ';', '\n'])
             .next()
             .unwrap_or_default()
             .trim_matches(['"', '\'', ' ']);
 
         // Fragments and data URLs load nothing. `@import url(…)` is reported by its `url(`.
-        if !address.starts_with(['#']) && !address.starts_with("data:") && !address.contains('(') {
-            let start = address.as_ptr() as usize - text.as_ptr() as usize;
-            let place = style.place(start..start + address.len());
-            diagnostics.push(will_not_load(address, place));
+        if !url.starts_with(['#']) && !url.starts_with("data:") && !url.contains('(') {
+            let start = url.as_ptr() as usize - text.as_ptr() as usize;
+            let span = style.place(start..start + url.len());
+            diagnostics.push(will_not_load(url, span));
         }
     }
 }
 
-fn will_not_load(address: &str, place: Place) -> Diagnostic {
+fn will_not_load(url: &str, span: Place) -> Diagnostic {
     let message = format!(
         "browsers will not load `{}`, because a page is self-contained",
-        short(address)
+        short(url)
     );
     let help = "put scripts and styles into the template itself, and images and fonts as \
                 `data:…;base64,…`";
-    Diagnostic::warning(place, message).help(help)
+    Diagnostic::warning(span, message).help(help)
 }
 
 /// Returns the HTML templates that the deck adds or overrides.
 fn own(files: &TemplateFiles) -> impl Iterator<Item = &Arc<Source>> {
-    let own = files
+    let custom = files
         .iter()
         .filter(|(path, file)| path.ends_with(".html") && !built_in::is_ours(file));
-    own.map(|(_, file)| file)
+    custom.map(|(_, file)| file)
 }
 
 /// Returns the start of a template, for errors that have no better span.

@@ -58,35 +58,40 @@ pub struct Content {
 pub fn read(
     inputs: &Inputs,
     translation: Option<&Translation>,
-    files: &built_in::TemplateFiles,
+    template_files: &built_in::TemplateFiles,
     on_progress: &mut OnBuild<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Content {
     let content = &inputs.content;
-    let settings = settings(content, files, translation, diagnostics);
+    let settings = settings(content, template_files, translation, diagnostics);
     let language = settings
         .as_ref()
-        .map_or(words::LANGUAGE, |it| &it.language)
+        .map_or(words::LANGUAGE, |deck_settings| &deck_settings.language)
         .to_string();
-    let mut words = built_in::words(&language, files, diagnostics);
+    let mut words = built_in::words(&language, template_files, diagnostics);
     let slides = table(content, "slides", &language, diagnostics);
 
-    let known = diagnostics.len();
+    let n_earlier_diagnostics = diagnostics.len();
     let protocols = protocols(content, translation, diagnostics);
     add_values(&mut words, &protocols);
     let words = Arc::new(words);
 
-    let given = settings
+    let role_settings = settings
         .as_ref()
         .map_or(&[][..], |settings| &settings.roles);
-    let called = called(given, &protocols, translation);
+    let called = called(role_settings, &protocols, translation);
     let mut scenes = read_scenes(content, &protocols, &words, &called, diagnostics);
     translate_scenes(&mut scenes, translation);
 
     // After an error, some roles may be missing, because the error may be in their declaration.
-    let is_complete = !any_mistake(&diagnostics[known..]);
-    let looks = Looks::of(&roles(&scenes, &protocols), is_complete, given, diagnostics)
-        .in_theme(theme_text(settings.as_ref(), files));
+    let is_complete = !any_mistake(&diagnostics[n_earlier_diagnostics..]);
+    let looks = Looks::of(
+        &roles(&scenes, &protocols),
+        is_complete,
+        role_settings,
+        diagnostics,
+    )
+    .in_theme(theme_text(settings.as_ref(), template_files));
 
     let roles = looks.in_captions(is_complete);
     let sanitizer = Sanitizer::new();
@@ -97,16 +102,16 @@ pub fn read(
             scenes: &scenes,
             is_complete,
         };
-        read_deck(settings, &slides, files, &captions, diagnostics)
+        read_deck(settings, &slides, template_files, &captions, diagnostics)
     });
     say_all(&mut scenes, &protocols, &captions, diagnostics);
 
-    let mut kept = earlier_results(inputs, diagnostics);
+    let mut cache = earlier_results(inputs, diagnostics);
     let verified = search(
         inputs,
         &protocols,
         &mut scenes,
-        &mut kept,
+        &mut cache,
         on_progress,
         diagnostics,
     );
@@ -117,7 +122,7 @@ pub fn read(
         scenes,
         verdicts: verified.verdicts,
         unsearched: verified.unsearched,
-        kept,
+        kept: cache,
     }
 }
 
@@ -127,7 +132,7 @@ pub(super) fn read_slides(
     inputs: &Inputs,
     translation: Option<&Translation>,
     files: &built_in::TemplateFiles,
-    before: &Content,
+    previous: &Content,
     diagnostics: &mut Diagnostics,
 ) -> Option<Deck> {
     let content = &inputs.content;
@@ -135,11 +140,11 @@ pub(super) fn read_slides(
     let language = settings.language.clone();
     let slides = NamedSlides {
         table: &table(content, "slides", &language, diagnostics)?,
-        scenes: &before.scenes,
+        scenes: &previous.scenes,
         is_complete: true,
     };
 
-    let (roles, sanitizer) = (before.looks.in_captions(true), Sanitizer::new());
+    let (roles, sanitizer) = (previous.looks.in_captions(true), Sanitizer::new());
     let captions = captions(content, &roles, &language, &sanitizer, translation);
     read_deck(Some(settings), &slides, files, &captions, diagnostics)
 }
@@ -186,13 +191,13 @@ fn read_deck(
         is_complete: slides.is_complete,
     };
 
-    let has_numbers = former::knows_only_numbers(files);
+    let has_numbered_pages = former::knows_only_numbers(files);
     deck::read(
         settings,
         slides.table,
         &names,
         captions,
-        has_numbers,
+        has_numbered_pages,
         diagnostics,
     )
 }
@@ -210,7 +215,7 @@ fn search(
     inputs: &Inputs,
     protocols: &Protocols,
     scenes: &mut [Scene],
-    kept: &mut ResultCache,
+    cache: &mut ResultCache,
     on_progress: &mut OnBuild<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Verified {
@@ -218,12 +223,12 @@ fn search(
         Verified::default()
     } else {
         let mut news = |news: News<'_>| on_progress(Progress::Searches(news));
-        let searches = inputs.searches;
-        verify::verify(protocols, scenes, kept, searches, &mut news, diagnostics)
+        let mode = inputs.searches;
+        verify::verify(protocols, scenes, cache, mode, &mut news, diagnostics)
     };
     // The searches are over, so there is nothing left for the callback to cancel.
     let _ = on_progress(Progress::Searched {
-        found: kept,
+        found: cache,
         left: verified.unsearched,
     });
 
@@ -284,7 +289,7 @@ fn read_scenes(
     content: &Folder,
     protocols: &Protocols,
     words: &Arc<Words>,
-    called: &RoleNames,
+    role_names: &RoleNames,
     diagnostics: &mut Diagnostics,
 ) -> Vec<Scene> {
     let Some(bytes) = content.files.get("scenes.toml") else {
@@ -295,7 +300,7 @@ fn read_scenes(
         return Vec::new();
     };
     let source = Source::read(&format!("{}/scenes.toml", content.name), bytes, diagnostics);
-    scene::read::scenes(&source, protocols, words, called, diagnostics)
+    scene::read::scenes(&source, protocols, words, role_names, diagnostics)
 }
 
 /// Adds the translations of the protocols' symbolic values to `words`.
@@ -311,42 +316,42 @@ fn translate_scenes(scenes: &mut [Scene], translation: Option<&Translation>) {
         return;
     };
     for scene in scenes {
-        let place = scene.place.clone();
-        scene.translate(&|text| translation.text_at(text, &place));
+        let span = scene.place.clone();
+        scene.translate(&|text| translation.text_at(text, &span));
     }
 }
 
 /// Returns the display names of the roles that `deck.toml` or the translation renames.
 fn called(
-    given: &[RoleSettings],
+    role_settings: &[RoleSettings],
     protocols: &Protocols,
     translation: Option<&Translation>,
 ) -> RoleNames {
-    let mut called: RoleNames = given
+    let mut called: RoleNames = role_settings
         .iter()
-        .filter_map(|it| Some((it.role.value.clone(), it.called.clone()?)))
+        .filter_map(|settings| Some((settings.role.value.clone(), settings.called.clone()?)))
         .collect();
     let Some(translation) = translation else {
         return called;
     };
 
     for program in protocols.values().flatten() {
-        let protocol = program.source.place(0..0);
+        let protocol_span = program.source.place(0..0);
         for role in &program.roles {
             if called.contains_key(&role.name) {
                 continue;
             }
             // Earlier versions asked translators for this plural, whatever the protocol declared,
             // and their tables must keep working.
-            let former = former_plural(&role.name);
-            let many = translation.name(&former);
-            let many = if many == former {
-                translation.text_at(&role.plural, &protocol)
+            let legacy_plural = former_plural(&role.name);
+            let many = translation.name(&legacy_plural);
+            let many = if many == legacy_plural {
+                translation.text_at(&role.plural, &protocol_span)
             } else {
                 many
             };
 
-            let one = translation.text_at(&role.name, &protocol);
+            let one = translation.text_at(&role.name, &protocol_span);
             if one != role.name {
                 let names = Vec::new();
                 called.insert(role.name.clone(), RoleName { one, many, names });
@@ -409,13 +414,13 @@ fn say_all(
         .collect();
 
     for scene in scenes {
-        scene.typeset(&about, &mut |written| {
-            let Caption { html, text, .. } = sentence(written, captions, diagnostics);
+        scene.typeset(&about, &mut |raw_text| {
+            let Caption { html, text, .. } = sentence(raw_text, captions, diagnostics);
             // The source serves as the plain text unless the two really differ: a formula becomes
             // its characters, images and speaker notes are left out, and a translation replaces it.
             let has_other_text = html.contains("<math")
                 || html.contains("<img")
-                || written.value.contains(":::")
+                || raw_text.value.contains(":::")
                 || captions.translation.is_some();
             (html, has_other_text.then_some(text))
         });
@@ -424,24 +429,24 @@ fn say_all(
 
 /// Renders the `#:` comments of a protocol as HTML.
 fn about(protocol: &Arc<Source>, captions: &Captions<'_>, diagnostics: &mut Diagnostics) -> String {
-    let words: String = protocol
+    let markdown: String = protocol
         .text
         .split_inclusive('\n')
         .map(for_readers)
         .collect();
-    let first = words.len() - words.trim_start().len();
-    let end = words.trim_end().len();
+    let start = markdown.len() - markdown.trim_start().len();
+    let end = markdown.trim_end().len();
 
-    if first >= end {
+    if start >= end {
         return String::new();
     }
 
     // Start at the beginning of the line, because indentation is significant in a Markdown list.
-    let first = words[..first].rfind('\n').map_or(0, |before| before + 1);
-    let words = &words[first..end];
+    let start = markdown[..start].rfind('\n').map_or(0, |before| before + 1);
+    let markdown = &markdown[start..end];
     let cell = Cell {
-        text: words,
-        place: protocol.place(first..end),
+        text: markdown,
+        place: protocol.place(start..end),
     };
     caption::read(&cell, Images::Inside, captions, diagnostics).html
 }
@@ -450,7 +455,7 @@ fn about(protocol: &Arc<Source>, captions: &Captions<'_>, diagnostics: &mut Diag
 /// byte offsets, so that errors point to the right place in the protocol.
 fn for_readers(line: &str) -> String {
     match line.strip_prefix(ABOUT) {
-        Some(words) => " ".repeat(ABOUT.len()) + words,
+        Some(comment) => " ".repeat(ABOUT.len()) + comment,
         None => " ".repeat(line.trim_end_matches('\n').len()) + "\n",
     }
 }
@@ -474,8 +479,8 @@ fn sentence(
     // In double quotes, TOML silently turns the start of `\times`, `\neq` or `\rho` into a control
     // character.
     if caption.html.contains("<math") {
-        let written = source.text[say.place.range.clone()].replace("\\\\", "");
-        let is_lost = |escape| written.starts_with('"') && written.contains(escape);
+        let literal = source.text[say.place.range.clone()].replace("\\\\", "");
+        let is_lost = |escape| literal.starts_with('"') && literal.contains(escape);
         if ["\\t", "\\n", "\\r"].into_iter().any(is_lost) {
             let message = "a formula in this text has lost a backslash";
             let help = "put the text in single quotes, `'` `'`: in double quotes, `\\t`, `\\n` and \
@@ -485,12 +490,12 @@ fn sentence(
     }
 
     // A single paragraph is inline text, and needs no `<p>`.
-    let one = caption
+    let paragraph = caption
         .html
         .strip_prefix("<p>")
         .and_then(|html| html.strip_suffix("</p>"));
-    if let Some(one) = one.filter(|one| !one.contains("<p>")) {
-        caption.html = one.to_string();
+    if let Some(paragraph) = paragraph.filter(|paragraph| !paragraph.contains("<p>")) {
+        caption.html = paragraph.to_string();
     }
     caption
 }
@@ -514,7 +519,7 @@ fn protocols(
             None => protocol::read(&source),
         };
 
-        let program = program.map_err(|mistakes| diagnostics.extend(mistakes));
+        let program = program.map_err(|errors| diagnostics.extend(errors));
         protocols.insert(name.to_string(), program.ok().map(Arc::new));
     }
     protocols
@@ -525,15 +530,15 @@ fn read_translated(
     source: &Arc<Source>,
     translation: &Translation,
 ) -> Result<Program, Diagnostics> {
-    let place = source.place(0..0);
+    let span = source.place(0..0);
     let source = protocol::with_texts(source, |text| {
-        protocol::as_text(&translation.text_at(text, &place))
+        protocol::as_text(&translation.text_at(text, &span))
     });
     let mut program = protocol::read(&source)?;
 
     let words = program.words.iter().map(|word| word.replace('_', " "));
     program.translated_words = words
-        .map(|word| translation.text_at(&word, &place))
+        .map(|word| translation.text_at(&word, &span))
         .collect();
     Ok(program)
 }
@@ -568,9 +573,9 @@ pub fn languages(content: &Folder) -> BTreeSet<&str> {
         .collect()
 }
 
-fn is_table(name: &str) -> bool {
-    let ending = name.rsplit('.').next().unwrap_or_default();
-    TABLES.contains(&ending.to_lowercase().as_str())
+fn is_table(file_name: &str) -> bool {
+    let extension = file_name.rsplit('.').next().unwrap_or_default();
+    TABLES.contains(&extension.to_lowercase().as_str())
 }
 
 /// Warns about translations in an unsupported format, such as Excel's `de.txt`.
@@ -606,7 +611,7 @@ pub fn translation(
 
 /// Returns the possible file names of the table `name`, in order of precedence.
 fn table_files(name: &str) -> [String; 5] {
-    TABLES.map(|ending| format!("{name}.{ending}"))
+    TABLES.map(|extension| format!("{name}.{extension}"))
 }
 
 /// Returns the name of the file from which the table `name` is read.
@@ -624,24 +629,24 @@ pub fn table(
     language: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<Arc<Source>> {
-    let named = table_files(name);
-    let mut there = named
+    let candidates = table_files(name);
+    let mut existing = candidates
         .iter()
         .filter(|name| content.files.contains_key(*name));
-    let Some(first) = there.next() else {
-        return source(content, &named[0], diagnostics);
+    let Some(first) = existing.next() else {
+        return source(content, &candidates[0], diagnostics);
     };
 
     let keep = "keep only the one that you edit";
     let copies = content
         .files
         .keys()
-        .filter(|other| !named.contains(other) && is_copy(other, name));
-    let others = there.map(|other| (other, keep.to_string()));
+        .filter(|other| !candidates.contains(other) && is_copy(other, name));
+    let others = existing.map(|other| (other, keep.to_string()));
 
     let copies = copies.map(|other| {
         let help = match remedy(other, name) {
-            Some(called) => format!("{keep}; to read this one, remove `{first}` and {called}"),
+            Some(hint) => format!("{keep}; to read this one, remove `{first}` and {hint}"),
             None => keep.to_string(),
         };
         (other, help)
@@ -653,7 +658,10 @@ pub fn table(
         diagnostics.push(Diagnostic::warning(unread.place(0..0), message).help(help));
     }
 
-    if sheet::ENDINGS.iter().any(|ending| first.ends_with(ending)) {
+    if sheet::ENDINGS
+        .iter()
+        .any(|extension| first.ends_with(extension))
+    {
         let path = format!("{}/{first}", content.name);
         sheet::read(&path, &content.files[first], language, diagnostics)
     } else {
@@ -668,8 +676,8 @@ pub fn source(content: &Folder, name: &str, diagnostics: &mut Diagnostics) -> Op
         return Some(Source::read(&path, bytes, diagnostics));
     }
 
-    let nothing = Source::new(path.as_str(), "");
-    let missing = Diagnostic::mistake(nothing.place(0..0), format!("`{path}` is missing"));
+    let empty_source = Source::new(path.as_str(), "");
+    let missing = Diagnostic::mistake(empty_source.place(0..0), format!("`{path}` is missing"));
 
     let language = name
         .strip_prefix(TRANSLATIONS)
@@ -686,8 +694,8 @@ pub fn source(content: &Folder, name: &str, diagnostics: &mut Diagnostics) -> Op
 /// Returns a hint if another file is probably meant to be `name`: it has nearly this name, or is
 /// the only table.
 fn misnamed(content: &Folder, name: &str) -> Option<String> {
-    let (stem, ending) = name.rsplit_once('.')?;
-    if ending == "toml" {
+    let (stem, extension) = name.rsplit_once('.')?;
+    if extension == "toml" {
         let is_near = |other: &&String| other.to_lowercase().starts_with(name);
         let other = content.files.keys().find(is_near)?;
         return Some(format!(
@@ -731,20 +739,20 @@ fn is_copy(file: &str, name: &str) -> bool {
 /// converted by another program. Returns `None` if the file is not a table.
 fn meant(file: &str) -> Option<&'static str> {
     let lower = file.to_lowercase();
-    let mut endings = lower.rsplit('.');
-    let known = |ending: &str| TABLES.into_iter().find(|known| *known == ending);
-    match endings.next()? {
+    let mut extensions = lower.rsplit('.');
+    let known = |extension: &str| TABLES.into_iter().find(|known| *known == extension);
+    match extensions.next()? {
         "xls" | "xlsb" | "xltx" | "fods" | "ots" | "numbers" | "gsheet" => Some(""),
         "tab" | "slides" => Some("tsv"),
-        "txt" => match endings.next()? {
+        "txt" => match extensions.next()? {
             // Excel saves tab-separated tables under this name, and a browser may add a number.
-            stem if stem.trim_end_matches(|it: char| !it.is_alphabetic()) == "slides" => {
+            stem if stem.trim_end_matches(|letter: char| !letter.is_alphabetic()) == "slides" => {
                 Some("tsv")
             }
             // Windows hides extensions, so `slides.tsv.txt` looks like `slides.tsv`.
-            ending => known(ending),
+            extension => known(extension),
         },
-        ending => known(ending),
+        extension => known(extension),
     }
 }
 
@@ -754,18 +762,28 @@ fn remedy(file: &str, name: &str) -> Option<String> {
         "" => {
             format!("open `{file}` in its program, and save it as an Excel workbook, `{name}.xlsx`")
         }
-        ending => format!("rename `{file}` to `{name}.{ending}`"),
+        extension => format!("rename `{file}` to `{name}.{extension}`"),
     })
 }
 
 /// Returns the built-in templates, overridden and extended by the deck's own. Warns about those
 /// that no page uses.
-pub fn template_files(own: &Folder, diagnostics: &mut Diagnostics) -> built_in::TemplateFiles {
+pub fn template_files(
+    deck_templates: &Folder,
+    diagnostics: &mut Diagnostics,
+) -> built_in::TemplateFiles {
     let mut files: built_in::TemplateFiles = built_in::sources();
-    let has_bundles = own.files.keys().any(|path| path.starts_with("bundles/"));
-    for (path, bytes) in &own.files {
-        let source = Source::read(&format!("{}/{path}", own.name), bytes, diagnostics);
-        if !files.contains_key(path) && !is_used(own, path) {
+    let has_bundles = deck_templates
+        .files
+        .keys()
+        .any(|path| path.starts_with("bundles/"));
+    for (path, bytes) in &deck_templates.files {
+        let source = Source::read(
+            &format!("{}/{path}", deck_templates.name),
+            bytes,
+            diagnostics,
+        );
+        if !files.contains_key(path) && !is_used(deck_templates, path) {
             // A deck may keep the source modules of its bundles beside them.
             let is_module = path.ends_with(".js") && !path.starts_with("bundles/");
             if !is_module || !has_bundles {
@@ -780,11 +798,15 @@ pub fn template_files(own: &Folder, diagnostics: &mut Diagnostics) -> built_in::
 }
 
 /// Returns whether pages use a deck's template that has no built-in counterpart.
-fn is_used(own: &Folder, path: &str) -> bool {
+fn is_used(deck_templates: &Folder, path: &str) -> bool {
     let is_partial = path.starts_with("partials/");
     path.starts_with("theme/")
         || path.starts_with("words/")
-        || is_partial && own.files.values().any(|text| includes(text, path))
+        || is_partial
+            && deck_templates
+                .files
+                .values()
+                .any(|text| includes(text, path))
 }
 
 fn unused(

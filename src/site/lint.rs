@@ -48,13 +48,13 @@ const PAIRS: [(&str, &[&str]); 3] = [
 /// Warns about slides, texts and scenes that readers cannot see, or not without scrolling.
 pub fn unseen(
     deck: &Deck,
-    by_slide: &[Option<&Scene>],
+    slide_scenes: &[Option<&Scene>],
     scenes: &[Scene],
     diagnostics: &mut Diagnostics,
 ) {
     dead_ends(deck, diagnostics);
-    cover(&deck.slides[0], by_slide[0], diagnostics);
-    for (slide, scene) in deck.slides.iter().zip(by_slide) {
+    cover(&deck.slides[0], slide_scenes[0], diagnostics);
+    for (slide, scene) in deck.slides.iter().zip(slide_scenes) {
         caption(slide, *scene, diagnostics);
         at_once(slide, *scene, diagnostics);
     }
@@ -62,10 +62,10 @@ pub fn unseen(
     let shown = shown(deck);
     let is_known = |name: &str| shown.contains(name) || deck.hidden_scenes.contains(name);
     for scene in scenes.iter().filter(|scene| !is_known(&scene.name)) {
-        let place = scene.place.clone();
+        let span = scene.place.clone();
         let message = format!("no slide shows the scene `{}`", scene.name);
         let help = "name it in the column `scene:string` of a slide, or remove it";
-        diagnostics.push(Diagnostic::warning(place, message).help(help));
+        diagnostics.push(Diagnostic::warning(span, message).help(help));
     }
 }
 
@@ -127,43 +127,46 @@ const BEAT_MS_MAX: u32 = 8_000;
 
 /// Warns about things that make a story hard to follow.
 fn story(play: &Play, diagnostics: &mut Diagnostics) {
-    let mut begins = 0;
+    let mut start_ms = 0;
     let beats = play.story.beats.iter().zip(&play.story.times.ends);
-    for (nth, (beat, end)) in beats.enumerate() {
-        let lasts = end - std::mem::replace(&mut begins, *end);
+    for (index, (beat, end)) in beats.enumerate() {
+        let duration_ms = end - std::mem::replace(&mut start_ms, *end);
         let Some(say) = &beat.say else { continue };
-        let mut advise = |message: String, help: &str| {
+        let mut warn = |message: String, help: &str| {
             diagnostics.push(Diagnostic::warning(say.place.clone(), message).help(help));
         };
 
         let words = beat.text.split_whitespace().count();
         if words > WORDS_MAX {
             let message = format!("this sentence has {words} words");
-            advise(
+            warn(
                 message,
                 "people can read about 20 words while something moves",
             );
-        } else if lasts > BEAT_MS_MAX {
-            let message = format!("this sentence takes {} s to happen", lasts.div_ceil(1_000));
-            advise(
+        } else if duration_ms > BEAT_MS_MAX {
+            let message = format!(
+                "this sentence takes {} s to happen",
+                duration_ms.div_ceil(1_000)
+            );
+            warn(
                 message,
                 "tell it in two sentences, each with its own `until`",
             );
         }
 
         // Warn once, at the first sentence beyond the limit.
-        if nth == SENTENCES_MAX {
+        if index == SENTENCES_MAX {
             let message = format!("this story has {} sentences", play.story.beats.len());
-            advise(
+            warn(
                 message,
                 "an audience can follow about 12; tell the rest on another slide",
             );
         }
 
-        let waits = beat.until.iter().any(|until| matches!(until, Until::Rest));
-        if waits && play.story.events_of(nth).is_empty() {
+        let waits_for_rest = beat.until.iter().any(|until| matches!(until, Until::Rest));
+        if waits_for_rest && play.story.events_of(index).is_empty() {
             let message = "nothing happens during this sentence, although it waits for `rest`";
-            let help = match awaited(play, nth) {
+            let help = match awaited(play, index) {
                 Some(action) => format!(
                     "no message was under way, but an actor waits for time; to see it act, write \
                      `until = \"{action}\"`"
@@ -172,12 +175,12 @@ fn story(play: &Play, diagnostics: &mut Diagnostics) {
                     "no message was under way; remove `until`, or say with `do` what happens".into()
                 }
             };
-            advise(message.to_string(), &help);
+            warn(message.to_string(), &help);
         }
 
-        for actor in idle(play, nth) {
+        for actor in idle(play, index) {
             let message = format!("this sentence names {actor}, which does nothing in it");
-            advise(
+            warn(
                 message,
                 "`synod tell` prints what happens during each sentence",
             );
@@ -187,15 +190,17 @@ fn story(play: &Play, diagnostics: &mut Diagnostics) {
 
 /// Returns an action with an `after` delay that is enabled at the end of a beat, in the syntax of
 /// `until`.
-fn awaited(play: &Play, nth: usize) -> Option<String> {
+fn awaited(play: &Play, beat_index: usize) -> Option<String> {
     let mut world = play.opening.clone();
-    let events: usize = (0..=nth).map(|nth| play.story.events_of(nth).len()).sum();
-    for event in &play.story.events()[..events] {
+    let n_events: usize = (0..=beat_index)
+        .map(|beat_index| play.story.events_of(beat_index).len())
+        .sum();
+    for event in &play.story.events()[..n_events] {
         world.apply(play.rules(), event.step).ok()?;
     }
 
-    let mut up = play.cluster.actors();
-    up.find_map(|actor| timed_action(play, &world, actor))
+    let mut actors = play.cluster.actors();
+    actors.find_map(|actor| timed_action(play, &world, actor))
 }
 
 /// Returns an enabled action of `actor` with an `after` delay, as `actor: action`.
@@ -218,8 +223,11 @@ fn timed_action(play: &Play, world: &World, actor: ActorId) -> Option<String> {
 /// Returns the names of the actors that a sentence mentions although they do nothing in its beat
 /// and the beat does not wait for them. A beat about something that never happens is exempt,
 /// because idleness may be its point.
-fn idle(play: &Play, nth: usize) -> Vec<String> {
-    let (beat, events) = (&play.story.beats[nth], play.story.events_of(nth));
+fn idle(play: &Play, beat_index: usize) -> Vec<String> {
+    let (beat, events) = (
+        &play.story.beats[beat_index],
+        play.story.events_of(beat_index),
+    );
     let is_never = |until: &Until| matches!(until, Until::Never(_));
     if events.is_empty() || beat.until.iter().any(is_never) {
         return Vec::new();
@@ -243,8 +251,8 @@ fn takes_part(actor: ActorId, Event { happened, .. }: &Event) -> bool {
 
 /// Returns whether `text` contains `name`, and not only as a part of another word.
 fn names(text: &str, name: &str) -> bool {
-    text.match_indices(name).any(|(at, name)| {
-        let (before, after) = (&text[..at], &text[at + name.len()..]);
+    text.match_indices(name).any(|(offset, name)| {
+        let (before, after) = (&text[..offset], &text[offset + name.len()..]);
         !before.ends_with(char::is_alphanumeric) && !after.starts_with(char::is_alphanumeric)
     })
 }
@@ -305,13 +313,13 @@ fn is_absolute(answer: &Answer) -> bool {
 }
 
 /// Warns about what the first slide ignores if it has no title, and so is the cover.
-fn cover(first: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
-    if !first.title.text.is_empty() {
+fn cover(first_slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
+    if !first_slide.title.text.is_empty() {
         return;
     }
     let has = |part: fn(&Play) -> bool| scene.and_then(|it| it.play.as_ref()).is_some_and(part);
     let parts = [
-        ("the column `more`", !first.more.html.is_empty()),
+        ("the column `more`", !first_slide.more.html.is_empty()),
         ("the sentences of `story`", has(|play| play.story.is_said())),
         ("`guess`", has(|play| !play.answers.is_empty())),
         ("`buttons`", has(|play| !play.controls.buttons.is_empty())),
@@ -321,25 +329,26 @@ fn cover(first: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) {
         ),
     ];
 
-    for (part, _) in parts.into_iter().filter(|(_, is_there)| *is_there) {
+    for (part, _) in parts.into_iter().filter(|(_, is_present)| *is_present) {
         let message = format!("a first slide without a title is the cover, which ignores {part}");
         let help = "give this slide a title, or insert an empty cover above it";
-        diagnostics.push(Diagnostic::warning(first.place.clone(), message).help(help));
+        diagnostics.push(Diagnostic::warning(first_slide.place.clone(), message).help(help));
     }
 }
 
 /// Warns about slides whose disabled buttons leave readers stuck.
 fn dead_ends(deck: &Deck, diagnostics: &mut Diagnostics) {
     let last = deck.slides.len().saturating_sub(1);
-    for (nth, slide) in deck.slides.iter().enumerate() {
-        let (on, back) = (slide.ways.on && nth < last, slide.ways.back && nth > 0);
+    for (index, slide) in deck.slides.iter().enumerate() {
+        let (can_go_on, can_go_back) =
+            (slide.ways.on && index < last, slide.ways.back && index > 0);
 
-        let (message, help) = if !on && !back && last > 0 {
+        let (message, help) = if !can_go_on && !can_go_back && last > 0 {
             (
                 "this slide has no button to go on or back",
                 "set `prevenabled` or `nextenabled` to 1",
             )
-        } else if !on && nth < last {
+        } else if !can_go_on && index < last {
             (
                 "more slides follow, but this slide has no button to go on",
                 "set `nextenabled` to 1",
@@ -356,11 +365,11 @@ const HEADLINE_LINES_MAX: usize = 2;
 
 fn headline(slide: &Slide, diagnostics: &mut Diagnostics) {
     // The size and width of the headline in `templates/style/slide.css`, at 1280×720.
-    let needs = WordWidths::of(slide.name()).n_lines(38, 1184);
+    let n_lines = WordWidths::of(slide.name()).n_lines(38, 1184);
 
-    if needs > HEADLINE_LINES_MAX {
+    if n_lines > HEADLINE_LINES_MAX {
         let message = format!(
-            "this headline takes about {needs} lines; at 1280×720 there is room for \
+            "this headline takes about {n_lines} lines; at 1280×720 there is room for \
              {HEADLINE_LINES_MAX}"
         );
         let help = "shorten it; what it explains can go into the caption";
@@ -373,12 +382,12 @@ fn caption(slide: &Slide, scene: Option<&Scene>, diagnostics: &mut Diagnostics) 
     let Caption {
         html, text, images, ..
     } = &slide.caption;
-    let is_whole = match scene {
+    let fits = match scene {
         Some(_) => fit::is_whole_under_picture(html, length(text)),
         None => fit::is_whole(html, !images.is_empty()),
     };
 
-    if !is_whole {
+    if !fits {
         let message = "at 1280×720, this text is longer than its place, and readers scroll";
         let help = "shorten it, or split the slide in two";
         diagnostics.push(Diagnostic::warning(slide.place.clone(), message).help(help));
@@ -414,8 +423,8 @@ fn hex(colour: &str) -> Option<[u8; 3]> {
         _ => return None,
     };
 
-    let part = |at: usize| u8::from_str_radix(digits.get(at..at + 2)?, 16).ok();
-    Some([part(0)?, part(2)?, part(4)?])
+    let channel = |offset: usize| u8::from_str_radix(digits.get(offset..offset + 2)?, 16).ok();
+    Some([channel(0)?, channel(2)?, channel(4)?])
 }
 
 /// Warns about text colours with too little contrast, in light and in dark mode.
@@ -423,26 +432,29 @@ fn contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
     let colours = colours(&theme.text);
     for (ground, texts) in PAIRS {
         for text in texts {
-            let (Some(below), Some(above)) = (colours.get(ground), colours.get(text)) else {
+            let (Some(background), Some(foreground)) = (colours.get(ground), colours.get(text))
+            else {
                 continue;
             };
-            for (nth, mode) in ["light", "dark"].into_iter().enumerate() {
-                let place = theme.place(above.at.clone());
-                let (Some(below), Some(above)) = (hex(&below.modes[nth]), hex(&above.modes[nth]))
-                else {
+            for (mode_index, mode) in ["light", "dark"].into_iter().enumerate() {
+                let span = theme.place(foreground.at.clone());
+                let (Some(background), Some(foreground)) = (
+                    hex(&background.modes[mode_index]),
+                    hex(&foreground.modes[mode_index]),
+                ) else {
                     let message = format!("the contrast of `{text}` on `{ground}` is not checked");
                     let help = "write colours as `#rrggbb`";
-                    diagnostics.push(Diagnostic::warning(place, message).help(help));
+                    diagnostics.push(Diagnostic::warning(span, message).help(help));
                     break;
                 };
 
-                let ratio = ratio(below, above);
+                let ratio = ratio(background, foreground);
                 if ratio < CONTRAST_MIN {
                     let message = format!(
                         "`{text}` on `{ground}` has a contrast of {ratio:.1} to 1 in {mode} colours"
                     );
                     let help = "for text that is easy to read, it should be at least 4.5 to 1";
-                    diagnostics.push(Diagnostic::warning(place, message).help(help));
+                    diagnostics.push(Diagnostic::warning(span, message).help(help));
                 }
             }
         }
@@ -450,19 +462,19 @@ fn contrast(theme: &Arc<Source>, diagnostics: &mut Diagnostics) {
 }
 
 /// Returns the contrast ratio of two colours, from 1 to 21. The formula is that of WCAG 2.2.
-fn ratio(one: [u8; 3], other: [u8; 3]) -> f64 {
-    let (one, other) = (luminance(one), luminance(other));
-    (one.max(other) + 0.05) / (one.min(other) + 0.05)
+fn ratio(first: [u8; 3], second: [u8; 3]) -> f64 {
+    let (first, second) = (luminance(first), luminance(second));
+    (first.max(second) + 0.05) / (first.min(second) + 0.05)
 }
 
 /// Returns the relative luminance of an sRGB colour. The constants are those of WCAG 2.2.
 fn luminance(colour: [u8; 3]) -> f64 {
-    let linear = colour.map(|part| {
-        let part = f64::from(part) / 255.0;
-        if part <= 0.04045 {
-            part / 12.92
+    let linear = colour.map(|channel| {
+        let channel = f64::from(channel) / 255.0;
+        if channel <= 0.04045 {
+            channel / 12.92
         } else {
-            ((part + 0.055) / 1.055).powf(2.4)
+            ((channel + 0.055) / 1.055).powf(2.4)
         }
     });
     0.2126 * linear[0] + 0.7152 * linear[1] + 0.0722 * linear[2]

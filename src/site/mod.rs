@@ -169,8 +169,14 @@ pub fn build(
         };
 
         for language in languages {
-            let own = &site.card.language;
-            let translated = translated(&inputs, language, own, on_progress, diagnostics)?;
+            let original_language = &site.card.language;
+            let translated = translated(
+                &inputs,
+                language,
+                original_language,
+                on_progress,
+                diagnostics,
+            )?;
             site.translations.insert(language.to_string(), translated);
         }
     }
@@ -182,24 +188,31 @@ pub fn build(
 fn translated(
     inputs: &Inputs,
     language: &str,
-    own: &str,
+    original_language: &str,
     on_progress: &mut OnBuild<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
-    let mut found = Diagnostics::new();
-    let translation = content::translation(&inputs.content, language, &mut found)
-        .filter(|_| !any_mistake(&found));
+    let mut all_diagnostics = Diagnostics::new();
+    let translation = content::translation(&inputs.content, language, &mut all_diagnostics)
+        .filter(|_| !any_mistake(&all_diagnostics));
     let site = translation.and_then(|translation| {
-        let site = build_in(inputs, Some(&translation), own, on_progress, &mut found);
+        let site = build_in(
+            inputs,
+            Some(&translation),
+            original_language,
+            on_progress,
+            &mut all_diagnostics,
+        );
         if inputs.extras.advice {
-            translation.advise(&mut found);
+            translation.advise(&mut all_diagnostics);
         }
         site
     });
 
     let folder = format!("{}/{}", inputs.content.name, content::TRANSLATIONS);
-    diagnostics.extend(found.into_iter().filter(|one| {
-        one.severity == Severity::Mistake || one.place.source.path.starts_with(&folder)
+    diagnostics.extend(all_diagnostics.into_iter().filter(|diagnostic| {
+        diagnostic.severity == Severity::Mistake
+            || diagnostic.place.source.path.starts_with(&folder)
     }));
     site
 }
@@ -208,23 +221,23 @@ fn translated(
 fn other_languages(
     inputs: &Inputs,
     translation: Option<&Translation>,
-    own: &str,
+    original_language: &str,
     files: &built_in::TemplateFiles,
 ) -> Vec<OtherLanguage> {
-    let up = if translation.is_some() { "../" } else { "" };
-    let now = translation.map_or(own, |translation| &translation.language);
+    let to_root = if translation.is_some() { "../" } else { "" };
+    let current = translation.map_or(original_language, |translation| &translation.language);
 
     let others = content::languages(&inputs.content)
         .into_iter()
         .map(|tag| (tag, format!("{tag}/")));
-    let all = [(own, String::new())]
+    let all = [(original_language, String::new())]
         .into_iter()
         .chain(others)
-        .filter(|(tag, _)| *tag != now);
+        .filter(|(tag, _)| *tag != current);
     all.map(|(tag, folder)| OtherLanguage {
         tag: tag.to_string(),
         name: built_in::language_name(tag, files),
-        folder: format!("{up}{folder}"),
+        folder: format!("{to_root}{folder}"),
     })
     .collect()
 }
@@ -263,12 +276,12 @@ pub fn untranslated(
     // The translation records each text that it is asked for and does not have.
     let content = content::read(inputs, Some(&translation), &files, on_progress, diagnostics);
 
-    let seen = FirstSeen::of(&content);
-    let missing = translation.missing(|one| seen.at(one.place.as_ref()));
-    let new = missing.iter().filter(|one| !one.is_listed);
-    let rows = new.map(|one| match seen.at(one.place.as_ref()) {
-        Seen::On(slide, _) => translation.row(&one.text, &slide.to_string()),
-        _ => translation.row(&one.text, ""),
+    let first_uses = FirstSeen::of(&content);
+    let missing = translation.missing(|entry| first_uses.at(entry.place.as_ref()));
+    let new = missing.iter().filter(|entry| !entry.is_listed);
+    let rows = new.map(|entry| match first_uses.at(entry.place.as_ref()) {
+        Seen::On(slide, _) => translation.row(&entry.text, &slide.to_string()),
+        _ => translation.row(&entry.text, ""),
     });
 
     Untranslated {
@@ -283,7 +296,7 @@ pub fn untranslated(
 fn build_in(
     inputs: &Inputs,
     translation: Option<&Translation>,
-    own: &str,
+    original_language: &str,
     on_progress: &mut OnBuild<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Site> {
@@ -305,24 +318,24 @@ fn build_in(
     let templates = Templates::new(&files, theme, &words, diagnostics);
     let deck = deck.filter(|_| !any_mistake(diagnostics))?;
 
-    let all = &scenes;
-    let scenes = by_slide(&deck, all);
-    lint::unseen(&deck, &scenes, all, diagnostics);
+    let all_scenes = &scenes;
+    let scenes = by_slide(&deck, all_scenes);
+    lint::unseen(&deck, &scenes, all_scenes, diagnostics);
     if inputs.extras.advice {
         let theme = files.get(&templates::theme(&deck.settings.theme));
-        lint::advise(&deck, all, theme, diagnostics);
+        lint::advise(&deck, all_scenes, theme, diagnostics);
     }
 
-    let preview = preview(&deck, all, diagnostics);
-    let own = if translation.is_some() {
-        own
+    let preview = preview(&deck, all_scenes, diagnostics);
+    let original_language = if translation.is_some() {
+        original_language
     } else {
         &deck.settings.language
     };
-    let languages = other_languages(inputs, translation, own, &files);
+    let languages = other_languages(inputs, translation, original_language, &files);
     let pages = Pages::new(&deck, &looks, &templates, inputs.series.as_ref(), languages);
 
-    let made = all_pages(
+    let page_files = all_pages(
         &pages,
         &deck,
         &scenes,
@@ -337,7 +350,7 @@ fn build_in(
     let site = Site {
         title: deck.settings.title.clone(),
         card: pages.card(&scenes, preview),
-        files: made,
+        files: page_files,
         checks: kept.write(),
         unsearched,
         previews: previewed.map(|slide| slide.page.clone()).collect(),
@@ -478,13 +491,13 @@ fn preview<'a>(
     };
 
     let is_chosen = |scene: &Scene| scene.name == chosen.value;
-    let told_as_chosen = told(scenes).find(|(scene, _)| is_chosen(scene));
+    let chosen_scene = told(scenes).find(|(scene, _)| is_chosen(scene));
     // A scene whose run is still to be found by a search has no story yet, so we do not warn about
     // it.
     let is_searched = |scene: &Scene| scene.play.as_ref().is_some_and(|play| play.find.is_some());
     let mut scenes_of_name = scenes.iter().filter(|scene| is_chosen(scene));
 
-    if told_as_chosen.is_none() && !scenes_of_name.any(is_searched) {
+    if chosen_scene.is_none() && !scenes_of_name.any(is_searched) {
         let name = &chosen.value;
         let message = format!("no scene called `{name}` has a story or demo to show");
         let names = told(scenes).map(|(scene, _)| scene.name.as_str());
@@ -492,7 +505,7 @@ fn preview<'a>(
         diagnostics.push(warning.help(suggest::remedy(name, names)));
     }
 
-    told_as_chosen.or_else(longest).map(|(scene, _)| scene)
+    chosen_scene.or_else(longest).map(|(scene, _)| scene)
 }
 
 /// Returns the scenes that have a story or a demo that is short enough to animate.
@@ -524,7 +537,7 @@ fn all_pages(
     pages: &Pages<'_>,
     deck: &Deck,
     scenes: &[Option<&Scene>],
-    extras: Extras,
+    options: Extras,
     on_progress: &mut OnBuild<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<BTreeMap<String, Contents>> {
@@ -532,16 +545,16 @@ fn all_pages(
     let (slides, others) = both(
         diagnostics,
         |diagnostics| slides(pages, deck, scenes, on_progress, diagnostics),
-        |diagnostics| other_pages(pages, scenes, extras.notes, diagnostics),
+        |diagnostics| other_pages(pages, scenes, options.notes, diagnostics),
     );
     let (slides, mut others) = (slides?, others?);
 
-    if extras.single {
+    if options.single {
         let overview = others.iter().filter(|(name, _)| name == "overview.html");
         let inner = slides.iter().chain(overview);
         let inner = inner.map(|(name, page)| (&**name, page)).collect();
 
-        let single = pages.single(scenes, &inner, extras.notes, diagnostics)?;
+        let single = pages.single(scenes, &inner, options.notes, diagnostics)?;
         others.push(("deck.html".to_string(), single));
     }
 
@@ -557,27 +570,27 @@ fn slides(
     on_progress: &mut OnBuild<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Vec<Page>> {
-    let mut made = Vec::with_capacity(scenes.len());
-    for (nth, slide) in deck.slides.iter().enumerate() {
+    let mut rendered = Vec::with_capacity(scenes.len());
+    for (index, slide) in deck.slides.iter().enumerate() {
         // A template that fails for one slide would fail for the next one too, so stop at the
         // first.
-        made.push((slide.page.clone(), pages.slide(nth, scenes, diagnostics)?));
+        rendered.push((slide.page.clone(), pages.slide(index, scenes, diagnostics)?));
         if let Some(former) = &slide.former_page {
-            made.push((former.clone(), pages.moved(slide, diagnostics)?));
+            rendered.push((former.clone(), pages.moved(slide, diagnostics)?));
         }
         let _ = on_progress(Progress::Pages {
-            pages: nth + 1,
+            pages: index + 1,
             of: scenes.len(),
         });
     }
-    Some(made)
+    Some(rendered)
 }
 
 /// Renders the overview, the presenter window and the printout.
 fn other_pages(
     pages: &Pages<'_>,
     scenes: &[Option<&Scene>],
-    notes: bool,
+    with_notes: bool,
     diagnostics: &mut Diagnostics,
 ) -> Option<Vec<Page>> {
     Some(vec![
@@ -587,11 +600,11 @@ fn other_pages(
         ),
         (
             "present.html".to_string(),
-            pages.present(scenes, notes, diagnostics)?,
+            pages.present(scenes, with_notes, diagnostics)?,
         ),
         (
             "print.html".to_string(),
-            pages.paper(scenes, notes, diagnostics)?,
+            pages.paper(scenes, with_notes, diagnostics)?,
         ),
     ])
 }
@@ -600,23 +613,23 @@ fn other_pages(
 /// so their order does not depend on timing.
 fn both<A, B: Send>(
     diagnostics: &mut Diagnostics,
-    this: impl FnOnce(&mut Diagnostics) -> A,
-    that: impl FnOnce(&mut Diagnostics) -> B + Send,
+    first: impl FnOnce(&mut Diagnostics) -> A,
+    second: impl FnOnce(&mut Diagnostics) -> B + Send,
 ) -> (A, B) {
     threads::scope(|scope| {
-        let that = scope.spawn(|| {
+        let second = scope.spawn(|| {
             let mut diagnostics = Diagnostics::new();
-            (that(&mut diagnostics), diagnostics)
+            (second(&mut diagnostics), diagnostics)
         });
 
-        let this = this(diagnostics);
-        let (that, more) = that.join().expect("making pages does not panic");
+        let first = first(diagnostics);
+        let (second, more) = second.join().expect("making pages does not panic");
         // A problem that both find is reported once.
         let more: Diagnostics = more
             .into_iter()
-            .filter(|one| !diagnostics.contains(one))
+            .filter(|diagnostic| !diagnostics.contains(diagnostic))
             .collect();
         diagnostics.extend(more);
-        (this, that)
+        (first, second)
     })
 }

@@ -38,49 +38,51 @@ pub struct FirstSeen<'c> {
 impl<'c> FirstSeen<'c> {
     /// Builds the index for a deck.
     pub fn of(content: &'c Content) -> FirstSeen<'c> {
-        let mut first = FirstSeen::default();
+        let mut index = FirstSeen::default();
         let mut slides_of_scenes = BTreeMap::new();
         for slide in content.deck.iter().flat_map(|deck| &deck.slides) {
-            let seen = Seen::On(slide.number, Part::Texts);
-            first.rows.insert(row(&slide.place), seen);
+            let first_use = Seen::On(slide.number, Part::Texts);
+            index.rows.insert(row(&slide.place), first_use);
             slides_of_scenes.entry(&slide.scene).or_insert(slide.number);
         }
 
         for scene in &content.scenes {
             let slide = slides_of_scenes.get(&Some(scene.name.clone()));
-            let on = |part| slide.map_or(Seen::Nowhere, |number| Seen::On(*number, part));
-            first.rows.insert(row(&scene.place), on(Part::Scene));
+            let use_as = |part| slide.map_or(Seen::Nowhere, |number| Seen::On(*number, part));
+            index.rows.insert(row(&scene.place), use_as(Part::Scene));
 
             if let Some(play) = &scene.play {
                 let path = play.whole.source.path.as_str();
-                let known = first.protocols.entry(path).or_insert(Seen::Nowhere);
-                *known = on(Part::Protocol).min(*known);
+                let earliest = index.protocols.entry(path).or_insert(Seen::Nowhere);
+                *earliest = use_as(Part::Protocol).min(*earliest);
             }
         }
-        first
+        index
     }
 
     /// Returns the first use of the text at `span`. A text without a span belongs to the whole
     /// deck.
-    pub fn at(&self, text: Option<&Place>) -> Seen {
-        let Some(text) = text.filter(|text| !text.source.path.ends_with("deck.toml")) else {
+    pub fn at(&self, span: Option<&Place>) -> Seen {
+        let Some(span) = span.filter(|span| !span.source.path.ends_with("deck.toml")) else {
             return Seen::Everywhere;
         };
 
         // A text belongs to the nearest slide or scene that begins at or above it in the same file.
-        let (path, row) = row(text);
+        let (path, row) = row(span);
         let above = self.rows.range((path, 0)..=(path, row)).next_back();
-        let seen = above.map(|(_, seen)| seen).or(self.protocols.get(path));
-        seen.copied().unwrap_or(Seen::Nowhere)
+        let first_use = above
+            .map(|(_, first_use)| first_use)
+            .or(self.protocols.get(path));
+        first_use.copied().unwrap_or(Seen::Nowhere)
     }
 }
 
 /// Returns a sort key for a span: its file, and its spreadsheet row or the offset of its line.
-fn row(place: &Place) -> (&str, usize) {
-    let before = &place.source.text[..place.range.start];
-    let row = match place.cell() {
+fn row(span: &Place) -> (&str, usize) {
+    let before = &span.source.text[..span.range.start];
+    let row = match span.cell() {
         Some(cell) => cell.row as usize,
         None => before.rfind('\n').map_or(0, |end| end + 1),
     };
-    (&place.source.path, row)
+    (&span.source.path, row)
 }

@@ -20,43 +20,43 @@ pub fn is_counterexample(description: &str, path: &str) -> bool {
 
 /// Detects a loop and the property that it violates, and records both in `trace`. The last state of
 /// such a trace equals the one in which the loop begins.
-pub fn read_loop(written: &mut Written) {
-    let Some(last) = written.states.len().checked_sub(1) else {
+pub fn read_loop(trace: &mut Written) {
+    let Some(last) = trace.states.len().checked_sub(1) else {
         return;
     };
 
-    let names = written.states[last].variables.iter().map(|(name, _)| name);
+    let names = trace.states[last].variables.iter().map(|(name, _)| name);
     let mut properties = names.filter_map(|name| name.strip_suffix(PROPERTY));
     let property = properties.next_back().map(str::to_string);
 
-    let Some(end) = written.state(last, None).ok() else {
+    let Some(last_state) = trace.state(last, None).ok() else {
         return;
     };
-    if end.get(IN_LOOP).and_then(Value::holds) != Some(true) {
+    if last_state.get(IN_LOOP).and_then(Value::holds) != Some(true) {
         return;
     }
 
-    let first = (0..last).rev().find(|nth| {
-        let state = written.state(*nth, None);
-        state.is_ok_and(|state| is_saved(&state, &end))
+    let loop_start = (0..last).rev().find(|index| {
+        let state = trace.state(*index, None);
+        state.is_ok_and(|state| is_saved(&state, &last_state))
     });
 
-    if let Some(first) = first {
-        written.end = End::Repeats(written.states[first].number);
-        written.verdict = Verdict::Broken(property.clone());
+    if let Some(loop_start) = loop_start {
+        trace.end = End::Repeats(trace.states[loop_start].number);
+        trace.verdict = Verdict::Broken(property.clone());
     }
 
     // The variable of the property says nothing about the model.
     let added = property.map(|name| name + PROPERTY);
-    for state in &mut written.states {
+    for state in &mut trace.states {
         let variables = &mut state.variables;
         variables.retain(|(name, _)| Some(&**name) != added.as_deref());
     }
 }
 
 /// Returns whether `state` has the values that are saved in `last_state`.
-fn is_saved(state: &State, end: &State) -> bool {
-    let mut saved = end.variables.iter().filter_map(|(name, value)| {
+fn is_saved(state: &State, last_state: &State) -> bool {
+    let mut saved = last_state.variables.iter().filter_map(|(name, value)| {
         let name = name.strip_prefix(SAVED)?;
         Some((name, value))
     });

@@ -84,23 +84,23 @@ impl Story<'_> {
         text
     }
 
-    fn scene(&self, nth: usize) -> String {
-        format!("state{}", self.moments[nth].numbers.0)
+    fn scene(&self, snapshot_index: usize) -> String {
+        format!("state{}", self.moments[snapshot_index].numbers.0)
     }
 
     /// Generates `scenes.toml`. Each scene continues the previous one, and so lists only what
     /// changes.
     fn scenes(&self) -> String {
-        let about =
+        let comment =
             "# One picture for each step. Each continues the one before, and says what changes.";
-        let mut text = format!("{about}\n");
+        let mut text = format!("{comment}\n");
 
-        for nth in 0..self.moments.len() {
-            text.push_str(&format!("\n[scene.{}]\n", self.scene(nth)));
+        for index in 0..self.moments.len() {
+            text.push_str(&format!("\n[scene.{}]\n", self.scene(index)));
 
-            let scene = match nth {
+            let scene = match index {
                 0 => self.first_scene(),
-                _ => self.next_scene(nth),
+                _ => self.next_scene(index),
             };
             text.push_str(&scene);
         }
@@ -122,10 +122,10 @@ impl Story<'_> {
             shared,
             ..
         } = self.plan;
-        let moment = &self.moments[0];
+        let snapshot = &self.moments[0];
 
         if actors.is_empty() {
-            let registers = table(shared, &moment.shared, None);
+            let registers = table(shared, &snapshot.shared, None);
             return format!("cast = {{ {STATE} = 1 }}\nregisters = {{ {STATE} = {registers} }}\n");
         }
 
@@ -134,54 +134,56 @@ impl Story<'_> {
         let names = actors
             .iter()
             .enumerate()
-            .map(|(nth, actor)| format!("{} = {}", self.actor(nth), quoted(&self.plan.name(actor))))
+            .map(|(index, actor)| {
+                format!("{} = {}", self.actor(index), quoted(&self.plan.name(actor)))
+            })
             .collect::<Vec<_>>()
             .join(", ");
         text.push_str(&format!("names = {{ {names} }}\n"));
 
-        let mut moments = self.moments.iter();
-        if actors.len() > 1 && moments.any(|moment| !moment.messages.is_empty()) {
+        let mut snapshots = self.moments.iter();
+        if actors.len() > 1 && snapshots.any(|snapshot| !snapshot.messages.is_empty()) {
             text.push_str(&format!("channels = [\"{role} {role}\"]\n"));
         }
 
-        text.push_str(&self.shared(moment));
-        text.push_str(&self.dead(moment));
-        text.push_str(&self.messages(moment, moment.messages.len()));
+        text.push_str(&self.shared(snapshot));
+        text.push_str(&self.dead(snapshot));
+        text.push_str(&self.messages(snapshot, snapshot.messages.len()));
         if own.is_empty() {
             return text;
         }
 
         text.push_str(&format!("\n[scene.{}.registers]\n", self.scene(0)));
-        for (nth, values) in moment.own.iter().enumerate() {
+        for (index, values) in snapshot.own.iter().enumerate() {
             let registers = table(own, values, None);
-            text.push_str(&format!("{} = {registers}\n", self.actor(nth)));
+            text.push_str(&format!("{} = {registers}\n", self.actor(index)));
         }
         text
     }
 
-    fn next_scene(&self, nth: usize) -> String {
-        let before = &self.moments[nth - 1];
-        let now = &self.moments[nth];
-        let mut text = format!("after = \"{}\"\n", self.scene(nth - 1));
+    fn next_scene(&self, index: usize) -> String {
+        let previous = &self.moments[index - 1];
+        let current = &self.moments[index];
+        let mut text = format!("after = \"{}\"\n", self.scene(index - 1));
 
         if self.plan.actors.is_empty() {
-            let registers = table(&self.plan.shared, &now.shared, Some(&before.shared));
+            let registers = table(&self.plan.shared, &current.shared, Some(&previous.shared));
             return text + &format!("registers = {{ {STATE} = {registers} }}\n");
         }
 
-        if before.shared != now.shared {
-            text.push_str(&self.shared(now));
+        if previous.shared != current.shared {
+            text.push_str(&self.shared(current));
         }
-        if before.down != now.down {
-            text.push_str(&self.dead(now));
+        if previous.down != current.down {
+            text.push_str(&self.dead(current));
         }
-        text.push_str(&self.messages(now, say::sent(before, now).len()));
+        text.push_str(&self.messages(current, say::sent(previous, current).len()));
 
         let mut registers = Vec::new();
-        for (nth, (old, new)) in before.own.iter().zip(&now.own).enumerate() {
+        for (index, (old, new)) in previous.own.iter().zip(&current.own).enumerate() {
             if old != new {
                 let changes = table(&self.plan.own, new, Some(old));
-                registers.push(format!("{} = {changes}", self.actor(nth)));
+                registers.push(format!("{} = {changes}", self.actor(index)));
             }
         }
 
@@ -193,47 +195,47 @@ impl Story<'_> {
 
     /// Returns the `cluster` line, which shows the shared values as the title of a box around the
     /// actors.
-    fn shared(&self, moment: &Moment) -> String {
-        let mut title = self.all_shared(moment, |shown| &shown.label);
+    fn shared(&self, snapshot: &Moment) -> String {
+        let mut title = self.all_shared(snapshot, |shown| &shown.label);
         if title.is_empty() {
             return title;
         }
 
         // If the labels are too long, try the last component of each path.
         if title.chars().count() > TEXT_MAX {
-            let short = self.all_shared(moment, |shown| &shown.path[shown.path.len() - 1]);
+            let short = self.all_shared(snapshot, |shown| &shown.path[shown.path.len() - 1]);
             title = shortened(&short);
         }
         format!("cluster = {{ title = {} }}\n", quoted(&title))
     }
 
     /// Formats all shared values as `name: value`, separated by dots.
-    fn all_shared(&self, moment: &Moment, name: fn(&ShownValue) -> &String) -> String {
+    fn all_shared(&self, snapshot: &Moment, name_of: fn(&ShownValue) -> &String) -> String {
         self.plan
             .shared
             .iter()
-            .zip(&moment.shared)
-            .map(|(shown, value)| format!("{}: {}", name(shown), with_dashes(value)))
+            .zip(&snapshot.shared)
+            .map(|(shown, value)| format!("{}: {}", name_of(shown), with_dashes(value)))
             .collect::<Vec<_>>()
             .join(" · ")
     }
 
     /// Returns the quoted name by which scenes refer to an actor: `"node 1"`.
-    fn actor(&self, nth: usize) -> String {
-        format!("\"{} {}\"", self.plan.role, nth + 1)
+    fn actor(&self, actor_index: usize) -> String {
+        format!("\"{} {}\"", self.plan.role, actor_index + 1)
     }
 
-    fn dead(&self, moment: &Moment) -> String {
-        let dead: Vec<String> = moment
+    fn dead(&self, snapshot: &Moment) -> String {
+        let dead: Vec<String> = snapshot
             .down
             .iter()
             .enumerate()
             .filter(|(_, is_down)| **is_down)
-            .map(|(nth, _)| self.actor(nth))
+            .map(|(index, _)| self.actor(index))
             .collect();
 
         // In a later picture, an empty list says that everybody is up again.
-        let is_first = moment.numbers == self.moments[0].numbers;
+        let is_first = snapshot.numbers == self.moments[0].numbers;
         if is_first && dead.is_empty() {
             return String::new();
         }
@@ -242,17 +244,17 @@ impl Story<'_> {
 
     /// Returns the `messages` line for the messages in flight, of which the last `n_new` are new.
     /// If there are too many to draw, it has only the new ones, or is empty.
-    fn messages(&self, moment: &Moment, n_new: usize) -> String {
-        let new = moment.messages.len() - n_new;
-        for (messages, most) in [
-            (&moment.messages[..], ALL_MAX),
-            (&moment.messages[new..], NEW_MAX),
+    fn messages(&self, snapshot: &Moment, n_new: usize) -> String {
+        let first_new = snapshot.messages.len() - n_new;
+        for (messages, count_max) in [
+            (&snapshot.messages[..], ALL_MAX),
+            (&snapshot.messages[first_new..], NEW_MAX),
         ] {
-            let written = messages.iter().map(|message| self.message(message));
-            let (lines, all): (Vec<usize>, Vec<Vec<String>>) = written.unzip();
+            let formatted = messages.iter().map(|message| self.message(message));
+            let (lines, all): (Vec<usize>, Vec<Vec<String>>) = formatted.unzip();
             let all: Vec<String> = all.concat().iter().map(|message| quoted(message)).collect();
 
-            if lines.iter().sum::<usize>() <= most && !all.is_empty() {
+            if lines.iter().sum::<usize>() <= count_max && !all.is_empty() {
                 return format!("messages = [{}]\n", all.join(", "));
             }
         }
@@ -266,9 +268,9 @@ impl Story<'_> {
         let text = message.drawn();
 
         let role = &self.plan.role;
-        let place = |name: &String| self.plan.actors.iter().position(|actor| actor == name);
+        let index_of = |name: &String| self.plan.actors.iter().position(|actor| actor == name);
 
-        let Some(from) = place(from).map(|from| format!("{role} {}", from + 1)) else {
+        let Some(from) = index_of(from).map(|from| format!("{role} {}", from + 1)) else {
             return (0, Vec::new());
         };
 
@@ -277,7 +279,7 @@ impl Story<'_> {
             return (n_others, vec![format!("{from} > {role}: {text}")]);
         }
 
-        let to = to.iter().filter_map(place);
+        let to = to.iter().filter_map(index_of);
         let all: Vec<String> = to
             .map(|to| format!("{from} > {role} {}: {text}", to + 1))
             .collect();
@@ -291,7 +293,9 @@ impl Story<'_> {
 
     /// Generates `slides.tsv`.
     fn slides(&self) -> String {
-        let mut rows: Vec<Row> = (0..self.moments.len()).map(|nth| self.slide(nth)).collect();
+        let mut rows: Vec<Row> = (0..self.moments.len())
+            .map(|index| self.slide(index))
+            .collect();
         if self.ends() {
             rows.push(self.ending());
         }
@@ -317,32 +321,37 @@ impl Story<'_> {
             .delimiter(b'\t')
             .from_writer(Vec::new());
         for cells in table {
-            let written = writer.write_record(cells);
-            written.expect("all rows have the same length");
+            let result = writer.write_record(cells);
+            result.expect("all rows have the same length");
         }
         let bytes = writer.into_inner().expect("memory can be written");
         // Without a byte order mark, Excel assumes a legacy encoding.
         format!("\u{FEFF}{}", String::from_utf8_lossy(&bytes))
     }
 
-    fn slide(&self, nth: usize) -> Row {
-        let now = &self.moments[nth];
-        let wording = if let Some(before) = nth.checked_sub(1) {
-            say::step(self.plan, &self.settings.say, &self.moments[before], now)
+    fn slide(&self, snapshot_index: usize) -> Row {
+        let current = &self.moments[snapshot_index];
+        let wording = if let Some(before) = snapshot_index.checked_sub(1) {
+            say::step(
+                self.plan,
+                &self.settings.say,
+                &self.moments[before],
+                current,
+            )
         } else {
             let is_fine = *self.verdict == Verdict::Fine;
-            let asks = if is_fine {
+            let question = if is_fine {
                 ""
             } else {
                 "How does it come to that? "
             };
             Wording {
                 headline: self.title(),
-                caption: format!("{asks}It begins like this."),
+                caption: format!("{question}It begins like this."),
             }
         };
 
-        let (first, last) = now.numbers;
+        let (first, last) = current.numbers;
         let states = match last - first {
             0 => format!("State {first}"),
             1 => format!("States {first} and {last}"),
@@ -350,11 +359,11 @@ impl Story<'_> {
         };
 
         Row {
-            scene: self.scene(nth),
+            scene: self.scene(snapshot_index),
             title: format!("{states} of {}", self.last),
             wording,
             link: String::new(),
-            details: now.details.clone(),
+            details: current.details.clone(),
         }
     }
 
@@ -399,14 +408,14 @@ impl Story<'_> {
 
 /// Formats the registers of a card as an inline TOML table: all of them, or those that differ from
 /// `previous`.
-fn table(shown: &[ShownValue], values: &[String], before: Option<&[String]>) -> String {
-    let mut all = Vec::new();
-    for (nth, (shown, value)) in shown.iter().zip(values).enumerate() {
-        if before.is_none_or(|before| before[nth] != *value) {
-            all.push(format!("{} = {}", key(&shown.label), quoted(value)));
+fn table(shown: &[ShownValue], values: &[String], previous: Option<&[String]>) -> String {
+    let mut entries = Vec::new();
+    for (index, (shown, value)) in shown.iter().zip(values).enumerate() {
+        if previous.is_none_or(|previous| previous[index] != *value) {
+            entries.push(format!("{} = {}", key(&shown.label), quoted(value)));
         }
     }
-    format!("{{ {} }}", all.join(", "))
+    format!("{{ {} }}", entries.join(", "))
 }
 
 /// Formats a TOML key, in quotes if it needs them.

@@ -31,7 +31,7 @@ const DOWN: [&str; 6] = ["down", "crashed", "dead", "failed", "offline", "stoppe
 /// sequences count less, because they need not be meant as functions.
 pub fn actors(states: &[State]) -> Vec<String> {
     // Each domain with its total weight, and the number of functions over it.
-    let mut found: Vec<(Vec<String>, usize, usize)> = Vec::new();
+    let mut candidates: Vec<(Vec<String>, usize, usize)> = Vec::new();
 
     for (name, value) in states[0].own() {
         functions(value, DEPTH_MAX, &mut |path, function| {
@@ -40,11 +40,11 @@ pub fn actors(states: &[State]) -> Vec<String> {
             };
             let domain: Vec<String> = domain.into_iter().map(Into::into).collect();
 
-            let is_lasting = states.iter().all(|state| {
-                let found = state.get(name).and_then(|value| field(value, path));
-                found.is_some_and(|value| value.is_over(&domain))
+            let is_stable = states.iter().all(|state| {
+                let candidates = state.get(name).and_then(|value| field(value, path));
+                candidates.is_some_and(|value| value.is_over(&domain))
             });
-            if !is_lasting {
+            if !is_stable {
                 return;
             }
 
@@ -55,12 +55,12 @@ pub fn actors(states: &[State]) -> Vec<String> {
                 _ => 1,
             };
 
-            match found.iter_mut().find(|(known, ..)| *known == domain) {
+            match candidates.iter_mut().find(|(known, ..)| *known == domain) {
                 Some(known) => {
                     known.1 += weight;
                     known.2 += 1;
                 }
-                None => found.push((domain, weight, 1)),
+                None => candidates.push((domain, weight, 1)),
             }
         });
     }
@@ -69,8 +69,10 @@ pub fn actors(states: &[State]) -> Vec<String> {
     // domains with the same weight, the first one wins.
     let mut best: Option<(Vec<String>, usize)> = None;
 
-    for (domain, weight, count) in found {
-        let is_better = best.as_ref().is_none_or(|(_, most)| weight > *most);
+    for (domain, weight, count) in candidates {
+        let is_better = best
+            .as_ref()
+            .is_none_or(|(_, best_weight)| weight > *best_weight);
         if weight > 1 && weight >= count && is_better {
             best = Some((domain, weight));
         }
@@ -164,28 +166,31 @@ fn explore(path: Path, values: &[&Value], domain: &[String], paths: &mut Paths) 
     }
 
     if !domain.is_empty() && values.iter().all(|value| value.is_over(domain)) {
-        let mut held: Vec<Value> = Vec::new();
+        let mut actor_values: Vec<Value> = Vec::new();
 
         for value in values {
             let of_actors = domain.iter().filter_map(|actor| value.at(actor));
-            held.extend(of_actors.map(Cow::into_owned));
+            actor_values.extend(of_actors.map(Cow::into_owned));
         }
-        paths.own.extend(parts(path, &held));
+        paths.own.extend(parts(path, &actor_values));
         return;
     }
 
     match values.first() {
         Some(Value::Record(fields)) if values.iter().all(is_record) && path.len() <= DEPTH_MAX => {
             for (name, _) in fields {
-                let one = [name.clone()];
-                let inner: Vec<&Value> = values.iter().filter_map(|it| field(it, &one)).collect();
-                explore([path.as_slice(), &one].concat(), &inner, domain, paths);
+                let suffix = [name.clone()];
+                let inner: Vec<&Value> = values
+                    .iter()
+                    .filter_map(|record| field(record, &suffix))
+                    .collect();
+                explore([path.as_slice(), &suffix].concat(), &inner, domain, paths);
             }
         }
         Some(Value::Map(pairs)) => {
             let keys = pairs.iter().map(|(key, _)| key.in_short());
-            let places = keys.map(|key| [&path[..], &[key]].concat());
-            paths.shared.extend(places);
+            let entries = keys.map(|key| [&path[..], &[key]].concat());
+            paths.shared.extend(entries);
         }
         _ => paths.shared.extend(parts(path, values)),
     }
@@ -200,29 +205,29 @@ fn is_record(value: &impl Borrow<Value>) -> bool {
 fn parts(path: Path, values: &[impl Borrow<Value>]) -> Vec<Path> {
     let values: Vec<&Value> = values.iter().map(Borrow::borrow).collect();
 
-    let mut all: Vec<&str> = Vec::new();
+    let mut keys: Vec<&str> = Vec::new();
     if let Some(Value::Record(fields)) = values.first()
         && values.iter().all(is_record)
     {
-        all.extend(fields.iter().map(|(name, _)| name.as_str()));
+        keys.extend(fields.iter().map(|(name, _)| name.as_str()));
     }
 
     let mut lengths = values.iter().map(|value| value.in_short().chars().count());
-    if all.is_empty() && lengths.any(|length| length > LONG) {
+    if keys.is_empty() && lengths.any(|length| length > LONG) {
         for part in values.iter().flat_map(|value| value.parts()) {
-            if !all.contains(&part) {
-                all.push(part);
+            if !keys.contains(&part) {
+                keys.push(part);
             }
         }
     }
 
-    if all.is_empty() || path.len() > 2 * DEPTH_MAX {
+    if keys.is_empty() || path.len() > 2 * DEPTH_MAX {
         return vec![path];
     }
 
     let mut paths = Vec::new();
 
-    for part in all {
+    for part in keys {
         let part = [part.to_string()];
         let inner: Vec<Value> = values
             .iter()
@@ -237,31 +242,37 @@ fn parts(path: Path, values: &[impl Borrow<Value>]) -> Vec<Path> {
 /// Scores how informative a value is, given its history. A bug tends to be where something has just
 /// changed, or where actors disagree: `n_distinct` is the number of different values at the end.
 /// Counters exist for the model checker, and clocks only order events, so both rank lower.
-fn worth<T: PartialEq>(path: &[String], values: &[T], opinions: usize) -> usize {
-    let changes = values.windows(2).filter(|two| two[0] != two[1]).count();
-    let is_new = values.len() > 1 && values[values.len() - 2] != values[values.len() - 1];
+fn worth<T: PartialEq>(path: &[String], values: &[T], n_distinct: usize) -> usize {
+    let changes = values.windows(2).filter(|pair| pair[0] != pair[1]).count();
+    let changed_last = values.len() > 1 && values[values.len() - 2] != values[values.len() - 1];
 
     let words: Vec<String> = path.iter().flat_map(|part| words_of(part)).collect();
-    let is_one = |all: &[&str]| words.iter().any(|word| all.contains(&word.as_str()));
-    let is_told = if is_one(&CLOCKS) { 0 } else { 3 };
+    let has_word_from =
+        |vocabulary: &[&str]| words.iter().any(|word| vocabulary.contains(&word.as_str()));
+    let non_clock_bonus = if has_word_from(&CLOCKS) { 0 } else { 3 };
 
     match changes {
         0 => 0,
-        _ if is_one(&COUNTERS) => 1,
-        _ => changes.min(3) + 4 * opinions.clamp(1, 4) + is_told + if is_new { 2 } else { 0 },
+        _ if has_word_from(&COUNTERS) => 1,
+        _ => {
+            changes.min(3)
+                + 4 * n_distinct.clamp(1, 4)
+                + non_clock_bonus
+                + if changed_last { 2 } else { 0 }
+        }
     }
 }
 
 /// Chooses the per-actor values to show.
 pub fn telling_own(paths: &[Path], states: &[State], domain: &[String]) -> Vec<Path> {
     // More would be too much to take in at once.
-    let most = match domain.len() {
+    let count_max = match domain.len() {
         1 => 5,
         2..=4 => 3,
         _ => 2,
     };
-    best(paths, most, |path| {
-        let held: Vec<_> = states
+    best(paths, count_max, |path| {
+        let history: Vec<_> = states
             .iter()
             .map(|state| {
                 domain
@@ -271,9 +282,9 @@ pub fn telling_own(paths: &[Path], states: &[State], domain: &[String]) -> Vec<P
             })
             .collect();
 
-        let last = &held[held.len() - 1];
-        let opinions = (0..last.len()).filter(|nth| !last[..*nth].contains(&last[*nth]));
-        worth(path, &held, opinions.count())
+        let last = &history[history.len() - 1];
+        let distinct = (0..last.len()).filter(|index| !last[..*index].contains(&last[*index]));
+        worth(path, &history, distinct.count())
     })
 }
 
@@ -290,19 +301,19 @@ pub fn telling_shared(paths: &[Path], states: &[State], domain: &[String]) -> Ve
 
     worthy(paths, 1, |path| {
         let values: Vec<_> = states.iter().map(|state| shared(state, path)).collect();
-        let always_changes = values.len() > 3 && values.windows(2).all(|two| two[0] != two[1]);
+        let always_changes = values.len() > 3 && values.windows(2).all(|pair| pair[0] != pair[1]);
         if is_counter(&values) || always_changes || says_up(path).is_some() {
             return 0;
         }
 
-        let is_new = values.len() > 1 && values[values.len() - 2] != values[values.len() - 1];
+        let changed_last = values.len() > 1 && values[values.len() - 2] != values[values.len() - 1];
         let mut all = values.iter().flatten();
-        let names = domain.len() > 1 && all.any(|value| is_actor(value, domain));
+        let names_an_actor = domain.len() > 1 && all.any(|value| is_actor(value, domain));
 
-        if !is_new && !names {
+        if !changed_last && !names_an_actor {
             return 0;
         }
-        worth(path, &values, 1 + usize::from(names))
+        worth(path, &values, 1 + usize::from(names_an_actor))
     })
 }
 
@@ -316,41 +327,45 @@ fn is_actor(value: &Value, domain: &[String]) -> bool {
 /// Returns whether the values are numbers that never decrease, and increase by at most 1.
 fn is_counter(values: &[Option<Value>]) -> bool {
     let number = |value: &Option<Value>| value.as_ref()?.atom()?.parse::<i64>().ok();
-    values.windows(2).all(|two| {
-        let after = number(&two[1]).unwrap_or(-1);
-        number(&two[0]).is_some_and(|before| (before..=before + 1).contains(&after))
+    values.windows(2).all(|pair| {
+        let after = number(&pair[1]).unwrap_or(-1);
+        number(&pair[0]).is_some_and(|before| (before..=before + 1).contains(&after))
     })
 }
 
 /// Returns the highest-scoring paths, or the first ones if all score 0.
-fn best(paths: &[Path], most: usize, worth: impl Fn(&Path) -> usize) -> Vec<Path> {
-    let all = worthy(paths, most, worth);
+fn best(paths: &[Path], count_max: usize, score: impl Fn(&Path) -> usize) -> Vec<Path> {
+    let all = worthy(paths, count_max, score);
     if !all.is_empty() {
         return all;
     }
-    paths.iter().take(most).cloned().collect()
+    paths.iter().take(count_max).cloned().collect()
 }
 
 /// Returns the highest-scoring paths in their original order, without those that score 0.
-fn worthy(paths: &[Path], most: usize, worth: impl Fn(&Path) -> usize) -> Vec<Path> {
-    let mut all: Vec<(usize, usize)> = paths.iter().map(worth).zip(0..).collect();
-    all.retain(|(worth, _)| *worth > 0);
-    all.sort_by_key(|(worth, nth)| (usize::MAX - worth, *nth));
-    all.truncate(most);
+fn worthy(paths: &[Path], count_max: usize, score: impl Fn(&Path) -> usize) -> Vec<Path> {
+    let mut ranked: Vec<(usize, usize)> = paths.iter().map(score).zip(0..).collect();
+    ranked.retain(|(score, _)| *score > 0);
+    ranked.sort_by_key(|(score, index)| (usize::MAX - score, *index));
+    ranked.truncate(count_max);
 
-    all.sort_by_key(|(_, nth)| *nth);
-    all.into_iter().map(|(_, nth)| paths[nth].clone()).collect()
+    ranked.sort_by_key(|(_, index)| *index);
+    ranked
+        .into_iter()
+        .map(|(_, index)| paths[index].clone())
+        .collect()
 }
 
 /// Returns whether the last name in a path means "up" (`true`) or "down" (`false`), or `None` for
 /// neither.
 pub fn says_up(path: &[String]) -> Option<bool> {
     let words = words_of(path.last()?);
-    let is_one = |all: &[&str]| words.iter().any(|word| all.contains(&word.as_str()));
-    if is_one(&DOWN) {
+    let has_word_from =
+        |vocabulary: &[&str]| words.iter().any(|word| vocabulary.contains(&word.as_str()));
+    if has_word_from(&DOWN) {
         return Some(false);
     }
-    is_one(&UP).then_some(true)
+    has_word_from(&UP).then_some(true)
 }
 
 /// Guesses the path that says who is up or down: a boolean per actor, or a set of actors. The

@@ -11,13 +11,13 @@ const UNIT: &str = "U_OF_UNIT";
 /// Decodes the ITF encodings in a value, at any depth. Other values pass through, except that SVG
 /// strings are reduced to their text.
 pub fn plain(value: Value) -> Value {
-    let all = |items: Vec<Value>| items.into_iter().map(plain).collect();
+    let decode_all = |items: Vec<Value>| items.into_iter().map(plain).collect();
     match value {
         Value::Atom(text) => {
             Value::Atom(drawing::words(&text).unwrap_or_else(|| without_type(text)))
         }
-        Value::Set(items) => set(all(items)),
-        Value::List(items) => Value::List(all(items)),
+        Value::Set(items) => set(decode_all(items)),
+        Value::List(items) => Value::List(decode_all(items)),
         Value::Map(pairs) => {
             let pairs = pairs.into_iter();
             Value::Map(
@@ -34,7 +34,7 @@ pub fn plain(value: Value) -> Value {
 /// Removes the type that Apalache appends to a name: `c1_OF_PERSON` becomes `c1`.
 fn without_type(name: String) -> String {
     match name.rsplit_once("_OF_") {
-        Some((short, kind)) if name != UNIT && !short.is_empty() && is_type(kind) => {
+        Some((short, type_name)) if name != UNIT && !short.is_empty() && is_type(type_name) => {
             short.to_string()
         }
         _ => name,

@@ -18,14 +18,14 @@ pub fn start(text: &str) -> Option<usize> {
 }
 
 /// Parses the JSON trace that begins at `offset`.
-pub fn read(source: &Arc<Source>, at: usize) -> Result<Written, Unexpected> {
-    let mut parser = Parser::new(&source.text, at);
+pub fn read(source: &Arc<Source>, offset: usize) -> Result<Written, Unexpected> {
+    let mut parser = Parser::new(&source.text, offset);
     let mut trace = Trace {
         written: Written::new(source),
         names: Names::default(),
         actions: BTreeMap::new(),
     };
-    let read = if parser.takes("[") {
+    let result = if parser.takes("[") {
         trace.written.verdict = Verdict::Broken(None);
         trace.states(&mut parser, 1)
     } else {
@@ -43,7 +43,7 @@ pub fn read(source: &Arc<Source>, at: usize) -> Result<Written, Unexpected> {
         state.action = actions.remove(&state.number);
     }
 
-    let mut written = written.until(read)?;
+    let mut written = written.until(result)?;
     apalache::read_loop(&mut written);
     Ok(written)
 }
@@ -85,11 +85,17 @@ impl Trace {
                 self.written.end = index.map_or(End::Open, End::Repeats);
             }
             "#meta" => {
-                let about = parser.value()?;
-                let says = |name: &str| about.at(name).map_or(String::new(), |it| it.in_short());
+                let meta = parser.value()?;
+                let meta_field = |name: &str| {
+                    meta.at(name)
+                        .map_or(String::new(), |value| value.in_short())
+                };
 
-                let is_broken = says("status") == "violation"
-                    || apalache::is_counterexample(&says("description"), &self.written.source.path);
+                let is_broken = meta_field("status") == "violation"
+                    || apalache::is_counterexample(
+                        &meta_field("description"),
+                        &self.written.source.path,
+                    );
                 if is_broken {
                     self.written.verdict = Verdict::Broken(None);
                 }
@@ -103,13 +109,13 @@ impl Trace {
 
     /// Parses a list of states after its opening bracket. They are numbered from `first_number`,
     /// unless each is a pair `[number, state]`.
-    fn states(&mut self, parser: &mut Parser<'_>, first: usize) -> Result<(), Unexpected> {
+    fn states(&mut self, parser: &mut Parser<'_>, first_number: usize) -> Result<(), Unexpected> {
         parser.each("]", |parser| {
             let is_numbered = parser.takes("[");
             let number = if is_numbered {
                 number(parser)?
             } else {
-                first + self.written.states.len()
+                first_number + self.written.states.len()
             };
 
             parser.expect("{")?;

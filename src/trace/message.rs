@@ -149,10 +149,10 @@ fn shortened(text: &str) -> String {
     shortened_to(TEXT_MAX, text)
 }
 
-fn shortened_to(most: usize, text: &str) -> String {
+fn shortened_to(chars_max: usize, text: &str) -> String {
     let text = without_control(text);
     let text = text.trim();
-    match text.char_indices().nth(most) {
+    match text.char_indices().nth(chars_max) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None if text.is_empty() => "message".to_string(),
         None => text.to_string(),

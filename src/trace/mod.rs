@@ -65,71 +65,72 @@ pub fn deck(
         return None;
     }
 
-    let mut moments = moment::moments(&plan, &states);
-    if moments.len() > SLIDES_MAX && settings.from.is_none() {
-        moments.drain(1..=moments.len() - SLIDES_MAX);
+    let mut snapshots = moment::moments(&plan, &states);
+    if snapshots.len() > SLIDES_MAX && settings.from.is_none() {
+        snapshots.drain(1..=snapshots.len() - SLIDES_MAX);
     }
-    moments.truncate(SLIDES_MAX);
-    let last = written.states[written.states.len() - 1].number;
+    snapshots.truncate(SLIDES_MAX);
+    let last_number = written.states[written.states.len() - 1].number;
 
     // If the deck stops before the last state, it shows nothing wrong, and must not claim
     // otherwise.
-    let is_whole = moments.last().is_some_and(|it| it.numbers.1 == last);
-    let (end, verdict) = if is_whole {
+    let shows_end = snapshots
+        .last()
+        .is_some_and(|final_snapshot| final_snapshot.numbers.1 == last_number);
+    let (end, verdict) = if shows_end {
         (written.end, &written.verdict)
     } else {
         (written::End::Open, &written::Verdict::Fine)
     };
 
-    let story = Story {
+    let generator = Story {
         settings,
         plan: &plan,
-        moments: &moments,
-        last,
+        moments: &snapshots,
+        last: last_number,
         end,
         verdict,
         name,
     };
-    let n_told = moments
+    let n_shown = snapshots
         .iter()
         .map(|moment| moment.numbers.1 - moment.numbers.0 + 1)
         .sum();
     Some(Deck {
-        files: story.files(),
-        states: (written.states.len(), n_told),
+        files: generator.files(),
+        states: (written.states.len(), n_shown),
         plan,
     })
 }
 
 /// Parses the states that the deck may show: those from the number `from` on, or else the first one
 /// and the last ones.
-fn told(
-    written: &Written,
-    from: Option<usize>,
-    diagnostics: &mut Diagnostics,
-) -> Option<Vec<State>> {
-    let all = written.states.len();
+fn told(trace: &Written, from: Option<usize>, diagnostics: &mut Diagnostics) -> Option<Vec<State>> {
+    let n_states = trace.states.len();
     let first = if let Some(from) = from {
-        written
+        trace
             .states
             .iter()
             .position(|state| state.number >= from)
             .unwrap_or(0)
     } else {
         // One of the slots is taken by the initial state.
-        (all + 1).saturating_sub(STATES_MAX)
+        (n_states + 1).saturating_sub(STATES_MAX)
     };
-    let begins = (from.is_none() && first > 0).then_some(0);
+    let initial = (from.is_none() && first > 0).then_some(0);
 
     let mut states: Vec<State> = Vec::new();
 
-    for nth in begins.into_iter().chain((first..all).take(STATES_MAX)) {
+    for index in initial
+        .into_iter()
+        .chain((first..n_states).take(STATES_MAX))
+    {
         // Values can be shared only with the direct predecessor, so not across the gap.
-        let before = states.last().filter(|_| nth > 0 && nth != first);
-        match written.state(nth, before) {
+        let previous = states.last().filter(|_| index > 0 && index != first);
+        match trace.state(index, previous) {
             Ok(state) => states.push(state),
-            Err(mistake) => {
-                diagnostics.push(*mistake);
+            Err(error) => {
+                diagnostics.push(*error);
                 return None;
             }
         }

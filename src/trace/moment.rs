@@ -36,15 +36,15 @@ pub struct Moment {
 /// Returns the snapshots of these states.
 pub fn moments(plan: &Plan, states: &[State]) -> Vec<Moment> {
     let mut moments: Vec<Moment> = Vec::new();
-    for (nth, state) in states.iter().enumerate() {
-        let before = nth.checked_sub(1).map(|before| &states[before]);
-        let mut next = moment(plan, state, before);
+    for (index, state) in states.iter().enumerate() {
+        let previous = index.checked_sub(1).map(|previous| &states[previous]);
+        let mut next = moment(plan, state, previous);
         if let Some(last) = moments.last() {
             // Sets have no order, so restore the order of sending: old messages first, and new ones
             // last.
             next.messages.sort_by_key(|message| {
-                let place = last.left.iter().position(|it| it == message);
-                place.unwrap_or(usize::MAX)
+                let position = last.left.iter().position(|old| old == message);
+                position.unwrap_or(usize::MAX)
             });
             next.left.clone_from(&next.messages);
         }
@@ -63,21 +63,25 @@ pub fn moments(plan: &Plan, states: &[State]) -> Vec<Moment> {
 impl Moment {
     /// Returns whether nothing that a reader could notice has happened since `previous`. The
     /// disappearance of a broadcast is not noticeable.
-    fn looks_like(&self, before: &Moment) -> bool {
-        let has_left = |it: &Message| it.to.is_empty() || self.messages.contains(it);
-        let are_old = self.messages.iter().all(|it| before.left.contains(it));
-        let says_nothing =
-            self.changed.is_empty() || self.action.is_none() || self.action == before.action;
-        self.own == before.own
-            && self.shared == before.shared
-            && self.down == before.down
+    fn looks_like(&self, previous: &Moment) -> bool {
+        let is_not_delivered =
+            |message: &Message| message.to.is_empty() || self.messages.contains(message);
+        let are_old = self
+            .messages
+            .iter()
+            .all(|message| previous.left.contains(message));
+        let has_no_new_action =
+            self.changed.is_empty() || self.action.is_none() || self.action == previous.action;
+        self.own == previous.own
+            && self.shared == previous.shared
+            && self.down == previous.down
             && are_old
-            && before.left.iter().all(has_left)
-            && says_nothing
+            && previous.left.iter().all(is_not_delivered)
+            && has_no_new_action
     }
 }
 
-fn moment(plan: &Plan, state: &State, before: Option<&State>) -> Moment {
+fn moment(plan: &Plan, state: &State, previous: Option<&State>) -> Moment {
     let text = |value: Option<Value>| value.map_or("none".to_string(), |value| plan.text(&value));
     let own = plan.actors.iter().map(|actor| {
         let held = plan
@@ -101,14 +105,14 @@ fn moment(plan: &Plan, state: &State, before: Option<&State>) -> Moment {
 
     let changed: Vec<_> = state
         .own()
-        .filter(|(name, _)| before.is_some_and(|before| before.get(name) != state.get(name)))
+        .filter(|(name, _)| previous.is_some_and(|previous| previous.get(name) != state.get(name)))
         .collect();
 
     let mut details = String::new();
     for (name, value) in &changed {
         let line = format!("{name} = {}\n", without_control(&value.in_full()));
-        let room = DETAILS_MAX.saturating_sub(details.len());
-        match line.char_indices().nth(room) {
+        let remaining = DETAILS_MAX.saturating_sub(details.len());
+        match line.char_indices().nth(remaining) {
             Some((end, _)) => details.push_str(&format!("{}…\n", &line[..end])),
             None => details.push_str(&line),
         }
@@ -136,8 +140,9 @@ fn is_down(plan: &Plan, state: &State, actor: &str) -> bool {
     // The value is either a boolean per actor or a set of actors. If its name does not tell, it
     // means "down".
     let says_up = guess::says_up(path).unwrap_or(false);
-    if let Some(holds) = guess::own(state, path, &plan.domain, actor).and_then(|it| it.holds()) {
-        return holds != says_up;
+    if let Some(flag) = guess::own(state, path, &plan.domain, actor).and_then(|value| value.holds())
+    {
+        return flag != says_up;
     }
 
     let set = guess::shared(state, path);

@@ -3,11 +3,12 @@
 /// Splits a camel-case or snake-case name into lower-case words.
 pub fn words_of(name: &str) -> Vec<String> {
     let mut words = vec![String::new()];
-    let mut before = ' ';
+    let mut previous = ' ';
 
     for letter in name.chars() {
-        let begins = letter.is_uppercase() && (before.is_lowercase() || before.is_ascii_digit());
-        if !letter.is_alphanumeric() || begins {
+        let starts_word =
+            letter.is_uppercase() && (previous.is_lowercase() || previous.is_ascii_digit());
+        if !letter.is_alphanumeric() || starts_word {
             words.push(String::new());
         }
 
@@ -15,7 +16,7 @@ pub fn words_of(name: &str) -> Vec<String> {
             let word = words.last_mut().expect("there is one");
             word.extend(letter.to_lowercase());
         }
-        before = letter;
+        previous = letter;
     }
 
     words.retain(|word| !word.is_empty());
@@ -41,10 +42,10 @@ pub fn without_control(text: &str) -> String {
 }
 
 /// Joins items as `a`, `a and b`, or `a, b and c`.
-pub fn listed(all: &[String]) -> String {
-    match all {
+pub fn listed(items: &[String]) -> String {
+    match items {
         [] => String::new(),
-        [one] => one.clone(),
+        [only] => only.clone(),
         [first @ .., last] => format!("{} and {last}", first.join(", ")),
     }
 }

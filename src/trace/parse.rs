@@ -24,8 +24,8 @@ pub struct Unexpected {
 impl Unexpected {
     /// Returns whether the error is caused by a truncated `text`.
     pub fn is_end(&self, text: &str) -> bool {
-        let is_open = || !text[self.at.end..].contains('"');
-        self.at.start >= text.trim_end().len() || self.expected == TEXT_END && is_open()
+        let is_unterminated = || !text[self.at.end..].contains('"');
+        self.at.start >= text.trim_end().len() || self.expected == TEXT_END && is_unterminated()
     }
 }
 
@@ -62,8 +62,12 @@ pub fn value_at(text: &str, range: Range<usize>) -> Read<Value> {
 
 impl<'a> Parser<'a> {
     /// Creates a parser that starts at `offset`.
-    pub fn new(text: &'a str, at: usize) -> Parser<'a> {
-        Parser { text, at, depth: 0 }
+    pub fn new(text: &'a str, offset: usize) -> Parser<'a> {
+        Parser {
+            text,
+            at: offset,
+            depth: 0,
+        }
     }
 
     fn rest(&self) -> &'a str {
@@ -75,24 +79,24 @@ impl<'a> Parser<'a> {
     }
 
     /// Skips whitespace, and returns whether `token` is next.
-    pub fn sees(&mut self, sign: &str) -> bool {
+    pub fn sees(&mut self, token: &str) -> bool {
         self.space();
-        self.rest().starts_with(sign)
+        self.rest().starts_with(token)
     }
 
     /// Consumes `token` if it is next, and returns whether it was.
-    pub fn takes(&mut self, sign: &str) -> bool {
-        let is_next = self.sees(sign);
-        self.at += if is_next { sign.len() } else { 0 };
+    pub fn takes(&mut self, token: &str) -> bool {
+        let is_next = self.sees(token);
+        self.at += if is_next { token.len() } else { 0 };
         is_next
     }
 
     /// Consumes `token`, or fails if something else is next.
-    pub fn expect(&mut self, sign: &'static str) -> Read<()> {
-        if self.takes(sign) {
+    pub fn expect(&mut self, token: &'static str) -> Read<()> {
+        if self.takes(token) {
             Ok(())
         } else {
-            self.unexpected(sign)
+            self.unexpected(token)
         }
     }
 
@@ -158,13 +162,13 @@ impl<'a> Parser<'a> {
 
         let first = self.value()?;
         if !self.takes(":>") {
-            let mut all = vec![first];
+            let mut items = vec![first];
             if self.takes(",") {
-                all.extend(self.list(")")?);
+                items.extend(self.list(")")?);
             } else {
                 self.expect(")")?;
             }
-            return Ok(Value::List(all));
+            return Ok(Value::List(items));
         }
 
         let mut pairs = vec![(first, self.value()?)];
@@ -178,9 +182,9 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses the entries of a sequence up to `closing`, and keeps only the end of a long one.
-    fn sequence(&mut self, end: &'static str) -> Read<Value> {
+    fn sequence(&mut self, closing: &'static str) -> Read<Value> {
         let mut items = Vec::new();
-        self.each(end, |parser| {
+        self.each(closing, |parser| {
             items.push(parser.value()?);
             // Dropping entries in batches keeps the total cost linear.
             if items.len() > 2 * ENTRIES_MAX {
@@ -191,17 +195,19 @@ impl<'a> Parser<'a> {
         Ok(Value::List(items))
     }
 
-    fn list(&mut self, end: &'static str) -> Read<Vec<Value>> {
+    fn list(&mut self, closing: &'static str) -> Read<Vec<Value>> {
         let mut items = Vec::new();
-        self.each(end, |parser| parser.value().map(|item| items.push(item)))?;
+        self.each(closing, |parser| {
+            parser.value().map(|item| items.push(item))
+        })?;
         Ok(items)
     }
 
-    fn record(&mut self, sign: &'static str, end: &'static str) -> Read<Value> {
+    fn record(&mut self, separator: &'static str, closing: &'static str) -> Read<Value> {
         let mut fields = Vec::new();
-        self.each(end, |parser| {
+        self.each(closing, |parser| {
             let name = parser.name()?;
-            parser.expect(sign)?;
+            parser.expect(separator)?;
             fields.push((name, parser.value()?));
             Ok(())
         })?;
@@ -212,24 +218,25 @@ impl<'a> Parser<'a> {
     /// comma.
     pub fn each(
         &mut self,
-        end: &'static str,
-        mut read: impl FnMut(&mut Self) -> Read<()>,
+        closing: &'static str,
+        mut parse_item: impl FnMut(&mut Self) -> Read<()>,
     ) -> Read<()> {
-        while !self.takes(end) {
-            read(self)?;
+        while !self.takes(closing) {
+            parse_item(self)?;
             if !self.takes(",") {
-                return self.expect(end);
+                return self.expect(closing);
             }
         }
         Ok(())
     }
 
     /// Returns whether a field name and `separator` are next, without consuming them.
-    fn sees_field(&mut self, sign: &str) -> bool {
-        let (at, depth) = (self.at, self.depth);
+    fn sees_field(&mut self, separator: &str) -> bool {
+        let (offset, depth) = (self.at, self.depth);
         // `a :>` begins a pair of a function, not a field.
-        let is_field = self.name().is_ok() && self.takes(sign) && !self.rest().starts_with('>');
-        (self.at, self.depth) = (at, depth);
+        let is_field =
+            self.name().is_ok() && self.takes(separator) && !self.rest().starts_with('>');
+        (self.at, self.depth) = (offset, depth);
         is_field
     }
 
@@ -273,9 +280,9 @@ impl<'a> Parser<'a> {
         self.at = end;
         let inner = &self.text[start + 1..end - 1];
         if inner.contains('\\')
-            && let Ok(read) = serde_json::from_str(&self.text[start..end])
+            && let Ok(decoded) = serde_json::from_str(&self.text[start..end])
         {
-            return Ok(read);
+            return Ok(decoded);
         }
         Ok(inner.to_string())
     }

@@ -36,8 +36,9 @@ pub fn printed(text: &str) -> Cow<'_, str> {
 }
 
 /// Returns the text before the trace on the first line in which `find_start` finds one.
-fn before(text: &str, begin: fn(&str) -> Option<usize>) -> Option<&str> {
-    text.lines().find_map(|line| Some(&line[..begin(line)?]))
+fn before(text: &str, find_start: fn(&str) -> Option<usize>) -> Option<&str> {
+    text.lines()
+        .find_map(|line| Some(&line[..find_start(line)?]))
 }
 
 fn is_quotation_mark(letter: char) -> bool {
@@ -57,12 +58,12 @@ fn is_unseen(letter: char) -> bool {
 
 /// Replaces unusual spaces with plain ones and drops invisible characters, except inside strings.
 fn with_plain_spaces(line: &str) -> String {
-    let mut is_in_text = false;
+    let mut is_in_string = false;
     line.chars()
         .filter_map(|letter| {
-            is_in_text ^= letter == '"';
+            is_in_string ^= letter == '"';
             match letter {
-                _ if is_in_text || !is_odd(letter) => Some(letter),
+                _ if is_in_string || !is_odd(letter) => Some(letter),
                 _ if is_unseen(letter) => None,
                 _ => Some(' '),
             }
@@ -83,10 +84,10 @@ enum Part {
 
 impl Prefix {
     /// Derives the pattern from the prefix of one line.
-    fn of(before: &str) -> Prefix {
+    fn of(example: &str) -> Prefix {
         let mut parts = Vec::new();
 
-        for letter in before.chars() {
+        for letter in example.chars() {
             let part = match letter {
                 _ if letter.is_ascii_digit() => Part::Number,
                 _ if letter.is_whitespace() => Part::Space,
@@ -112,7 +113,7 @@ impl Prefix {
                     rest = rest.trim_start_matches([' ', '\t']);
                     continue;
                 }
-                Part::Sign(sign) => rest.strip_prefix(*sign).unwrap_or(rest),
+                Part::Sign(literal) => rest.strip_prefix(*literal).unwrap_or(rest),
             };
 
             if shorter.len() == rest.len() {
@@ -127,24 +128,24 @@ impl Prefix {
 /// Returns the offset of a state header in a line: `State 1:`, `[State 1]`, or a message marker of
 /// `tlc -tool`.
 fn state(line: &str) -> Option<usize> {
-    if let Some(at) = line.find("@!@!@STARTMSG") {
-        return Some(at);
+    if let Some(offset) = line.find("@!@!@STARTMSG") {
+        return Some(offset);
     }
 
-    let at = line.find("State ")?;
-    let number = &line[at + "State ".len()..];
+    let offset = line.find("State ")?;
+    let number = &line[offset + "State ".len()..];
     let rest = number.trim_start_matches(|letter: char| letter.is_ascii_digit());
 
     let is_state = rest.len() < number.len() && rest.starts_with([':', ']']);
-    let opens = line[..at].ends_with('[');
-    is_state.then_some(at - usize::from(opens))
+    let has_bracket = line[..offset].ends_with('[');
+    is_state.then_some(offset - usize::from(has_bracket))
 }
 
 /// Returns the offset at which a trace that is a single value begins: `{` in JSON, or `<<` for a
 /// sequence of records.
 fn whole_trace(line: &str) -> Option<usize> {
     let line = line.trim_end();
-    let opens = |sign: &str| line.ends_with(sign).then(|| line.len() - sign.len());
+    let opens = |bracket: &str| line.ends_with(bracket).then(|| line.len() - bracket.len());
     let whole = line.find("{\"").or_else(|| opens("{"));
     whole.or_else(|| opens("<<"))
 }
@@ -156,18 +157,20 @@ mod tests {
     #[test]
     fn a_trace_is_the_same_however_it_was_passed_on() {
         let trace = "Error: x\nState 1: <Init>\n/\\ a = \"b c\"\n\n/\\ c = {1,\n  2}\n";
-        let each = |before: &dyn Fn(usize) -> String| -> String {
+        let with_prefix = |prefix: &dyn Fn(usize) -> String| -> String {
             let lines = trace.lines().enumerate();
-            lines.map(|(nth, line)| before(nth) + line + "\n").collect()
+            lines
+                .map(|(index, line)| prefix(index) + line + "\n")
+                .collect()
         };
-        for passed_on in [
-            each(&|nth| format!("2026-01-30T12:00:{nth:02}.{}Z ", 7 * nth + 1)),
-            each(&|nth| format!("check\tRun TLC\t2026-01-30T12:00:00.{nth}1Z ")),
-            each(&|_| "> ".to_string()),
-            each(&|_| "> > ".to_string()).replace("> > \n", "> >\n"),
-            each(&|nth| format!("{:6}\t", nth + 8)),
-            each(&|nth| format!("{}: ", nth + 8)),
-            each(&|_| "tlc_1  | ".to_string()),
+        for copied in [
+            with_prefix(&|index| format!("2026-01-30T12:00:{index:02}.{}Z ", 7 * index + 1)),
+            with_prefix(&|index| format!("check\tRun TLC\t2026-01-30T12:00:00.{index}1Z ")),
+            with_prefix(&|_| "> ".to_string()),
+            with_prefix(&|_| "> > ".to_string()).replace("> > \n", "> >\n"),
+            with_prefix(&|index| format!("{:6}\t", index + 8)),
+            with_prefix(&|index| format!("{}: ", index + 8)),
+            with_prefix(&|_| "tlc_1  | ".to_string()),
             trace.replace('"', "“"),
             trace
                 .replace("State ", "State\u{a0}")
@@ -177,7 +180,7 @@ mod tests {
             let words = |text: &str| -> Vec<String> {
                 text.lines().map(|line| line.trim().to_string()).collect()
             };
-            assert_eq!(words(&printed(&passed_on)), words(trace), "{passed_on}");
+            assert_eq!(words(&printed(&copied)), words(trace), "{copied}");
         }
         let text = "/\\ a = \"10\u{a0}000\"\n";
         assert_eq!(printed(text), text, "what the model says stays as it is");

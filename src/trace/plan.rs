@@ -64,14 +64,14 @@ pub fn plan(settings: &Settings, states: &[State], diagnostics: &mut Diagnostics
     };
 
     // Crashes and messages are drawn, so they are not also shown as values.
-    let is_left = |path: &&Path| Some(*path) != down.as_ref() && Some(*path) != messages.as_ref();
-    let left = |all: &[Path]| all.iter().filter(is_left).cloned().collect::<Vec<Path>>();
+    let is_unused = |path: &&Path| Some(*path) != down.as_ref() && Some(*path) != messages.as_ref();
+    let unused = |all: &[Path]| all.iter().filter(is_unused).cloned().collect::<Vec<Path>>();
 
     let mut own = Vec::new();
     let mut shared = Vec::new();
     if settings.show.is_empty() {
-        own = guess::telling_own(&left(&paths.own), states, &domain);
-        shared = guess::telling_shared(&left(&paths.shared), states, &domain);
+        own = guess::telling_own(&unused(&paths.own), states, &domain);
+        shared = guess::telling_shared(&unused(&paths.shared), states, &domain);
     }
 
     let role = settings.role.as_ref().map(|role| role.value.clone());
@@ -103,7 +103,7 @@ pub fn plan(settings: &Settings, states: &[State], diagnostics: &mut Diagnostics
 
         let is_own = |state: &State| {
             let first = plan.domain.first();
-            first.is_some_and(|it| guess::own(state, &shown.path, &plan.domain, it).is_some())
+            first.is_some_and(|actor| guess::own(state, &shown.path, &plan.domain, actor).is_some())
         };
         let is_shared = |state: &State| guess::shared(state, &shown.path).is_some();
 
@@ -135,22 +135,26 @@ fn chosen(
         }
     }
 
-    let most = usize::from(ACTORS_OF_A_ROLE_MAX);
+    let count_max = usize::from(ACTORS_OF_A_ROLE_MAX);
 
     if !settings.actors.is_empty() {
-        let chosen = settings.actors.iter().take(most);
+        let chosen = settings.actors.iter().take(count_max);
         return chosen.map(|actor| actor.value.clone()).collect();
     }
 
-    if domain.len() <= most {
+    if domain.len() <= count_max {
         return domain.to_vec();
     }
 
-    let (first, later): (Vec<&String>, Vec<&String>) = domain.iter().partition(|actor| {
+    let (changing, constant): (Vec<&String>, Vec<&String>) = domain.iter().partition(|actor| {
         let mut steps = states.windows(2);
-        steps.any(|two| held(&two[0], domain, actor) != held(&two[1], domain, actor))
+        steps.any(|pair| held(&pair[0], domain, actor) != held(&pair[1], domain, actor))
     });
-    let mut chosen: Vec<&String> = first.into_iter().chain(later).take(most).collect();
+    let mut chosen: Vec<&String> = changing
+        .into_iter()
+        .chain(constant)
+        .take(count_max)
+        .collect();
     chosen.sort_by_key(|actor| domain.iter().position(|known| known == *actor));
     chosen.into_iter().cloned().collect()
 }
@@ -168,13 +172,13 @@ fn split(path: &str) -> Path {
 
 /// Parses a path from the settings. Reports an error if it matches nothing in the trace.
 fn known(path: &Placed<String>, paths: &Paths, diagnostics: &mut Diagnostics) -> Option<Path> {
-    let written = split(&path.value);
+    let parsed = split(&path.value);
     let all = paths.own.iter().chain(&paths.shared).chain(&paths.messages);
-    let is_known = all.into_iter().any(|known| known.starts_with(&written));
+    let is_known = all.into_iter().any(|known| known.starts_with(&parsed));
     if !is_known {
         unknown(path, paths, diagnostics);
     }
-    is_known.then_some(written)
+    is_known.then_some(parsed)
 }
 
 /// Reports a path that matches nothing in the trace.
@@ -196,11 +200,15 @@ fn labelled(paths: Vec<Path>) -> Vec<ShownValue> {
     let last = |path: &Path| path[path.len() - 1].clone();
     let mut labels: Vec<String> = Vec::new();
     for path in &paths {
-        let own = last(path);
-        let is_clear = paths.iter().filter(|other| last(other) == own).count() == 1;
+        let last_part = last(path);
+        let is_unique = paths
+            .iter()
+            .filter(|other| last(other) == last_part)
+            .count()
+            == 1;
         // A function key, such as `p1 1`, makes no sense as a label by itself.
-        let is_name = own.starts_with(char::is_alphabetic) && !own.contains(' ');
-        let count = if is_clear && is_name { 1 } else { 2 };
+        let is_name = last_part.starts_with(char::is_alphabetic) && !last_part.contains(' ');
+        let count = if is_unique && is_name { 1 } else { 2 };
 
         let from = path.len().saturating_sub(count);
         let mut label = shortened(&as_words(&path[from..].join(" ")));
@@ -282,8 +290,10 @@ impl Plan {
                 .char_indices()
                 .rev()
                 .nth(TEXT_MAX - 4)
-                .map_or(0, |(at, _)| at);
-            let start = text[start..].find(", ").map_or(start, |at| start + at);
+                .map_or(0, |(offset, _)| offset);
+            let start = text[start..]
+                .find(", ")
+                .map_or(start, |offset| start + offset);
             text = format!("…{}", &text[start..]);
         }
 
@@ -321,12 +331,12 @@ impl Plan {
 
         // Models call the lack of a value `NoValue`, `NoNode` and so on.
         let rest = text.strip_prefix("No");
-        let lacks = rest.is_some_and(|rest| rest.starts_with(char::is_uppercase));
+        let is_null = rest.is_some_and(|rest| rest.starts_with(char::is_uppercase));
         match text {
             "TRUE" | "true" => "yes".to_string(),
             "FALSE" | "false" => "no".to_string(),
             "" | "None" | "NONE" | "Nil" | "NIL" | "nil" | "null" | "NULL" => "none".to_string(),
-            _ if lacks => "none".to_string(),
+            _ if is_null => "none".to_string(),
             _ => text.to_string(),
         }
     }

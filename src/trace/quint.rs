@@ -16,37 +16,37 @@ pub fn is_header<'l>(mut lines: impl Iterator<Item = &'l str>) -> bool {
 /// Parses Quint's output. If it has several traces, the last one counts.
 pub fn read(source: &Arc<Source>) -> Result<Written, Unexpected> {
     let text = &source.text;
-    let mut written = Written::new(source);
-    written.verdict = verdict(text);
+    let mut trace = Written::new(source);
+    trace.verdict = verdict(text);
 
     let mut names = Names::default();
-    let mut at = 0;
-    while let Some(found) = text[at..].find(HEADER) {
-        let start = at + found + HEADER.len();
+    let mut offset = 0;
+    while let Some(found) = text[offset..].find(HEADER) {
+        let start = offset + found + HEADER.len();
         let number = text[start..].split(']').next().unwrap_or_default().parse();
-        at = start;
+        offset = start;
         // Something else in the text may look similar.
         let Ok(number) = number else { continue };
 
         let mut parser = Parser::new(text, start);
         let variables = match state(&mut parser, &mut names) {
             Ok(variables) => variables,
-            Err(unexpected) => return written.until(Err(unexpected)),
+            Err(unexpected) => return trace.until(Err(unexpected)),
         };
-        at = parser.at;
+        offset = parser.at;
 
         // A number that is no larger than the last one begins another trace.
-        let last = written.states.last();
+        let last = trace.states.last();
         if last.is_some_and(|last| last.number >= number) {
-            written.states.clear();
+            trace.states.clear();
         }
-        written.states.push(WrittenState {
+        trace.states.push(WrittenState {
             number,
             action: None,
             variables,
         });
     }
-    Ok(written)
+    Ok(trace)
 }
 
 /// Parses the rest of `[State 1] { … }`, starting at the number.
@@ -60,8 +60,8 @@ fn state(parser: &mut Parser<'_>, names: &mut Names) -> Result<Places, Unexpecte
 /// Parses the verdict that Quint prints below the last state. Newer versions name the violated
 /// invariant.
 fn verdict(text: &str) -> Verdict {
-    let mut words = ["[violation]", "Invariant violated"].iter();
-    if !words.any(|words| text.contains(words)) {
+    let mut markers = ["[violation]", "Invariant violated"].iter();
+    if !markers.any(|markers| text.contains(markers)) {
         return Verdict::Fine;
     }
 

@@ -21,25 +21,25 @@ pub fn source(path: &str, bytes: Vec<u8>) -> Arc<Source> {
         }
     };
 
-    let changed = match printed(&text) {
-        Cow::Owned(changed) => Some(changed),
+    let cleaned = match printed(&text) {
+        Cow::Owned(cleaned) => Some(cleaned),
         Cow::Borrowed(_) => None,
     };
-    Source::new(path, changed.unwrap_or(text))
+    Source::new(path, cleaned.unwrap_or(text))
 }
 
 /// Locates the states in the output of TLC or Quint, in a JSON trace, or in a sequence of TLA+
 /// records.
 pub fn read(source: &Arc<Source>) -> Result<Written, Box<Diagnostic>> {
-    let mut written = find(source).map_err(|unexpected| mistake(source, unexpected))?;
-    written.inherit();
-    if written.states.is_empty() {
+    let mut trace = find(source).map_err(|unexpected| mistake(source, unexpected))?;
+    trace.inherit();
+    if trace.states.is_empty() {
         return Err(no_trace(source));
     }
 
-    written.drop_incomplete();
-    written.miss_states();
-    Ok(written)
+    trace.drop_incomplete();
+    trace.miss_states();
+    Ok(trace)
 }
 
 /// Parses a trace in whichever format it has. The result has no states if there is none.
@@ -50,17 +50,17 @@ fn find(source: &Arc<Source>) -> Result<Written, Unexpected> {
     }
 
     // TLC's output goes before the other formats, because its values may look like them.
-    let written = tlc::read(source);
-    if !written.states.is_empty() {
-        return Ok(written);
+    let trace = tlc::read(source);
+    if !trace.states.is_empty() {
+        return Ok(trace);
     }
 
-    if let Some(at) = records::start(text) {
-        records::read(source, at)
-    } else if let Some(at) = json::start(text) {
-        json::read(source, at)
+    if let Some(offset) = records::start(text) {
+        records::read(source, offset)
+    } else if let Some(offset) = json::start(text) {
+        json::read(source, offset)
     } else {
-        Ok(written)
+        Ok(trace)
     }
 }
 
@@ -69,7 +69,7 @@ fn no_trace(source: &Arc<Source>) -> Box<Diagnostic> {
     let text = &source.text;
     let at = ["No error has been found", "[ok] No violation found"]
         .iter()
-        .find_map(|words| text.find(words).map(|at| at..at + words.len()));
+        .find_map(|phrase| text.find(phrase).map(|at| at..at + phrase.len()));
 
     let help = match at {
         Some(_) => "the tool has found no mistake, so there is nothing to tell",
@@ -80,6 +80,6 @@ fn no_trace(source: &Arc<Source>) -> Box<Diagnostic> {
         }
     };
 
-    let place = source.place(at.unwrap_or(0..0));
-    Box::new(Diagnostic::mistake(place, format!("`{}` contains no trace", source.path)).help(help))
+    let span = source.place(at.unwrap_or(0..0));
+    Box::new(Diagnostic::mistake(span, format!("`{}` contains no trace", source.path)).help(help))
 }

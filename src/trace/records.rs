@@ -11,29 +11,29 @@ const ACTION: &str = "_TEAction";
 
 /// Returns the offset of the first `<<` that opens a sequence of records.
 pub fn start(text: &str) -> Option<usize> {
-    let mut all = text.match_indices("<<").map(|(at, _)| at);
-    all.find(|at| {
-        let mut parser = Parser::new(text, *at + 2);
+    let mut candidates = text.match_indices("<<").map(|(offset, _)| offset);
+    candidates.find(|offset| {
+        let mut parser = Parser::new(text, *offset + 2);
         parser.takes("(");
         parser.takes("[") && parser.name().is_ok() && parser.takes("|->")
     })
 }
 
 /// Parses the sequence that begins at `offset`.
-pub fn read(source: &Arc<Source>, at: usize) -> Result<Written, Unexpected> {
-    let mut parser = Parser::new(&source.text, at);
+pub fn read(source: &Arc<Source>, offset: usize) -> Result<Written, Unexpected> {
+    let mut parser = Parser::new(&source.text, offset);
     let mut names = Names::default();
-    let mut written = Written::new(source);
+    let mut trace = Written::new(source);
     // Only counterexamples can be copied.
-    written.verdict = Verdict::Broken(None);
+    trace.verdict = Verdict::Broken(None);
 
     parser.expect("<<")?;
-    let read = parser.each(">>", |parser| {
-        let state = state(parser, &mut names, written.states.len() + 1)?;
-        written.states.push(state);
+    let result = parser.each(">>", |parser| {
+        let state = state(parser, &mut names, trace.states.len() + 1)?;
+        trace.states.push(state);
         Ok(())
     });
-    written.until(read)
+    trace.until(result)
 }
 
 /// Parses one record, which may be in parentheses, as a state.

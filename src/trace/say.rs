@@ -22,38 +22,43 @@ pub struct Wording {
 
 /// Describes the step from `before` to `after`. `sentences` has the author's sentence for each
 /// action. Without an informative action name, the first change becomes the headline.
-pub fn step(plan: &Plan, say: &BTreeMap<String, String>, before: &Moment, now: &Moment) -> Wording {
-    let who = who(plan, before, now);
-    let action = now.action.as_deref();
-    let said = action.and_then(|action| say.get(&action_name(action)));
+pub fn step(
+    plan: &Plan,
+    sentences: &BTreeMap<String, String>,
+    before: &Moment,
+    after: &Moment,
+) -> Wording {
+    let who = who(plan, before, after);
+    let action = after.action.as_deref();
+    let custom_sentence = action.and_then(|action| sentences.get(&action_name(action)));
 
-    let named = match (said, action) {
-        (Some(said), _) => Some(said.replace(WHO, &listed(&who))),
+    let action_headline = match (custom_sentence, action) {
+        (Some(custom_sentence), _) => Some(custom_sentence.replace(WHO, &listed(&who))),
         (None, Some(action)) => Some(match &who[..] {
-            [one] => format!("{one}: {}", as_words(action)),
+            [only] => format!("{only}: {}", as_words(action)),
             _ => capitalized(&as_words(action)),
         }),
         (None, None) => None,
     };
 
-    let mut changes = messages(plan, before, now);
-    changes.extend(crashes(plan, before, now));
+    let mut changes = messages(plan, before, after);
+    changes.extend(crashes(plan, before, after));
 
     // The headline has already named the only actor.
-    let is_named = named.is_some() && who.len() == 1 && said.is_none();
-    for (whose, change) in values(plan, before, now) {
-        changes.push(if whose.is_empty() || is_named {
+    let is_named = action_headline.is_some() && who.len() == 1 && custom_sentence.is_none();
+    for (actors, change) in values(plan, before, after) {
+        changes.push(if actors.is_empty() || is_named {
             change
         } else {
-            format!("{}: {change}", listed(&whose))
+            format!("{}: {change}", listed(&actors))
         });
     }
 
     if changes.is_empty() {
-        changes.push(unseen(now));
+        changes.push(unseen(after));
     }
 
-    let headline = named.unwrap_or_else(|| changes.remove(0));
+    let headline = action_headline.unwrap_or_else(|| changes.remove(0));
     let more = changes.len().saturating_sub(CHANGES_MAX);
     changes.truncate(CHANGES_MAX);
     if more > 0 {
@@ -66,36 +71,40 @@ pub fn step(plan: &Plan, say: &BTreeMap<String, String>, before: &Moment, now: &
 }
 
 /// Returns the display names of the actors whose state has changed.
-fn who(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
-    changed(before, now)
+fn who(plan: &Plan, before: &Moment, after: &Moment) -> Vec<String> {
+    changed(before, after)
         .into_iter()
-        .map(|nth| plan.name(&plan.actors[nth]))
+        .map(|index| plan.name(&plan.actors[index]))
         .collect()
 }
 
 /// Returns the indices of the actors whose state has changed.
-pub fn changed(before: &Moment, now: &Moment) -> Vec<usize> {
-    let mut changed: Vec<usize> = (0..now.own.len()).collect();
-    changed.retain(|nth| before.own[*nth] != now.own[*nth] || before.down[*nth] != now.down[*nth]);
+pub fn changed(before: &Moment, after: &Moment) -> Vec<usize> {
+    let mut changed: Vec<usize> = (0..after.own.len()).collect();
+    changed.retain(|index| {
+        before.own[*index] != after.own[*index] || before.down[*index] != after.down[*index]
+    });
     changed
 }
 
 /// Returns the messages that are new in `after`.
-pub fn sent<'m>(before: &Moment, now: &'m Moment) -> Vec<&'m Message> {
-    now.messages
+pub fn sent<'m>(before: &Moment, after: &'m Moment) -> Vec<&'m Message> {
+    after
+        .messages
         .iter()
-        .filter(|it| !before.left.contains(it))
+        .filter(|message| !before.left.contains(message))
         .collect()
 }
 
 /// Describes who receives and sends which messages. A message that has disappeared counts as
 /// received.
-fn messages(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
-    let names = |all: &[String]| listed(&all.iter().map(|one| plan.name(one)).collect::<Vec<_>>());
+fn messages(plan: &Plan, before: &Moment, after: &Moment) -> Vec<String> {
+    let names =
+        |all: &[String]| listed(&all.iter().map(|actor| plan.name(actor)).collect::<Vec<_>>());
     let mut all: Vec<MessageView> = Vec::new();
 
     for message in &before.left {
-        if now.messages.contains(message) {
+        if after.messages.contains(message) {
             continue;
         }
         for to in &message.to {
@@ -104,21 +113,21 @@ fn messages(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
         }
     }
 
-    for Message { from, to, text, .. } in sent(before, now) {
+    for Message { from, to, text, .. } in sent(before, after) {
         all.push(MessageView::of(from, "sends", text, "to", to.clone()));
     }
 
-    let mut told: Vec<MessageView> = Vec::new();
+    let mut merged: Vec<MessageView> = Vec::new();
     for next in all {
-        match told.iter_mut().find(|known| known.is_like(&next)) {
+        match merged.iter_mut().find(|known| known.is_like(&next)) {
             Some(known) => known.others.extend(next.others),
-            None => told.push(next),
+            None => merged.push(next),
         }
     }
     // Many models let everybody broadcast in one step, which gets a single sentence.
-    let senders: Vec<String> = told.iter().map(|passed| passed.who.clone()).collect();
-    if told.len() > 2 && told.iter().all(|passed| passed.others.is_empty()) {
-        let mut texts: Vec<String> = told.into_iter().map(|passed| passed.text).collect();
+    let senders: Vec<String> = merged.iter().map(|view| view.who.clone()).collect();
+    if merged.len() > 2 && merged.iter().all(|view| view.others.is_empty()) {
+        let mut texts: Vec<String> = merged.into_iter().map(|view| view.text).collect();
         texts.dedup();
         return vec![format!("{} send {}", names(&senders), listed(&texts))];
     }
@@ -131,7 +140,7 @@ fn messages(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
         text,
         way,
         others,
-    } in told
+    } in merged
     {
         let mut ends = String::new();
         if !others.is_empty() {
@@ -165,17 +174,17 @@ struct MessageView {
 
 impl MessageView {
     fn of(
-        who: &str,
-        does: &'static str,
+        subject: &str,
+        verb: &'static str,
         text: &str,
-        way: &'static str,
+        preposition: &'static str,
         others: Vec<String>,
     ) -> MessageView {
         MessageView {
-            who: who.to_string(),
-            does,
+            who: subject.to_string(),
+            does: verb,
             text: text.to_string(),
-            way,
+            way: preposition,
             others,
         }
     }
@@ -186,37 +195,37 @@ impl MessageView {
 }
 
 /// Describes who has crashed or recovered.
-fn crashes(plan: &Plan, before: &Moment, now: &Moment) -> Vec<String> {
-    let mut all = Vec::new();
+fn crashes(plan: &Plan, before: &Moment, after: &Moment) -> Vec<String> {
+    let mut sentences = Vec::new();
 
-    for (is_down, one, many) in [(true, "is down", "are down"), (false, "is up", "are up")] {
+    for (is_down, singular, plural) in [(true, "is down", "are down"), (false, "is up", "are up")] {
         let mut who = Vec::new();
-        for (nth, actor) in plan.actors.iter().enumerate() {
-            if now.down[nth] == is_down && before.down[nth] != is_down {
+        for (index, actor) in plan.actors.iter().enumerate() {
+            if after.down[index] == is_down && before.down[index] != is_down {
                 who.push(plan.name(actor));
             }
         }
 
         match who.as_slice() {
             [] => {}
-            [only] => all.push(format!("{only} {one}")),
-            _ => all.push(format!("{} {many}", listed(&who))),
+            [only] => sentences.push(format!("{only} {singular}")),
+            _ => sentences.push(format!("{} {plural}", listed(&who))),
         }
     }
 
-    all
+    sentences
 }
 
 /// Describes the new values, such as `decision → 1`, each with the actors that it applies to.
 /// Changes of the same actors are joined. Shared values have no actors.
-fn values(plan: &Plan, before: &Moment, now: &Moment) -> Vec<(Vec<String>, String)> {
-    let mut told: Vec<(Vec<String>, String)> = Vec::new();
+fn values(plan: &Plan, before: &Moment, after: &Moment) -> Vec<(Vec<String>, String)> {
+    let mut changes: Vec<(Vec<String>, String)> = Vec::new();
 
-    for (at, shown) in plan.own.iter().enumerate() {
+    for (value_index, shown) in plan.own.iter().enumerate() {
         let mut by_value: Vec<(&str, Vec<String>)> = Vec::new();
-        for (nth, actor) in plan.actors.iter().enumerate() {
-            let value = now.own[nth][at].as_str();
-            if value == before.own[nth][at] {
+        for (actor_index, actor) in plan.actors.iter().enumerate() {
+            let value = after.own[actor_index][value_index].as_str();
+            if value == before.own[actor_index][value_index] {
                 continue;
             }
 
@@ -228,27 +237,31 @@ fn values(plan: &Plan, before: &Moment, now: &Moment) -> Vec<(Vec<String>, Strin
 
         for (value, who) in by_value {
             let change = format!("{} → {}", shown.label, with_dashes(value));
-            match told.iter_mut().find(|(known, _)| *known == who) {
+            match changes.iter_mut().find(|(known, _)| *known == who) {
                 Some((_, text)) => text.push_str(&format!(", {change}")),
-                None => told.push((who, change)),
+                None => changes.push((who, change)),
             }
         }
     }
 
-    for (at, shown) in plan.shared.iter().enumerate() {
-        if now.shared[at] != before.shared[at] {
-            let change = format!("{} → {}", shown.label, with_dashes(&now.shared[at]));
-            told.push((Vec::new(), change));
+    for (value_index, shown) in plan.shared.iter().enumerate() {
+        if after.shared[value_index] != before.shared[value_index] {
+            let change = format!(
+                "{} → {}",
+                shown.label,
+                with_dashes(&after.shared[value_index])
+            );
+            changes.push((Vec::new(), change));
         }
     }
-    told
+    changes
 }
 
 /// Describes a step that changes nothing in the picture.
-fn unseen(now: &Moment) -> String {
-    match &now.changed[..] {
+fn unseen(snapshot: &Moment) -> String {
+    match &snapshot.changed[..] {
         [] => "Nothing changes".to_string(),
-        [one] => format!("Only {one} changes"),
+        [only] => format!("Only {only} changes"),
         all => format!("Only {} change", listed(all)),
     }
 }

@@ -39,7 +39,7 @@ pub fn read(source: &Arc<Source>, diagnostics: &mut Diagnostics) -> Settings {
 
 fn read_keys(mut keys: Keys<'_>) -> Settings {
     let reader = keys.reader;
-    let value = |placed: Option<Placed<String>>| placed.map(|placed| placed.value);
+    let value = |spanned: Option<Placed<String>>| spanned.map(|spanned| spanned.value);
     let [words, say] = ["words", "say"].map(|name| {
         keys.table(name)
             .map(Keys::all_strings)

@@ -47,20 +47,20 @@ struct OpenValue {
 
 impl OpenValue {
     fn read(&mut self, line: &str) {
-        let mut before = ' ';
+        let mut previous = ' ';
         for letter in line.chars() {
             match letter {
-                '"' if before != '\\' => self.is_in_text = !self.is_in_text,
+                '"' if previous != '\\' => self.is_in_text = !self.is_in_text,
                 _ if self.is_in_text => {}
                 '{' | '[' | '(' => self.brackets += 1,
                 '}' | ']' | ')' => self.brackets = self.brackets.saturating_sub(1),
-                '<' if before == '<' => self.brackets += 1,
-                '>' if before == '>' => self.brackets = self.brackets.saturating_sub(1),
+                '<' if previous == '<' => self.brackets += 1,
+                '>' if previous == '>' => self.brackets = self.brackets.saturating_sub(1),
                 _ => {}
             }
             // The second character of `<<`, `>>` or `\\` must not begin another pair.
-            let is_used = letter == before && matches!(letter, '<' | '>' | '\\');
-            before = if is_used { ' ' } else { letter };
+            let is_used = letter == previous && matches!(letter, '<' | '>' | '\\');
+            previous = if is_used { ' ' } else { letter };
         }
     }
 
@@ -78,13 +78,13 @@ enum Header<'l> {
 
 impl Trace {
     /// Parses a trimmed line that begins at `offset`. Unrecognized lines are ignored anywhere.
-    fn line(&mut self, line: &str, start: usize) {
+    fn line(&mut self, line: &str, offset: usize) {
         if let Some(header) = header(line) {
             self.begin(&header);
-            self.end = start + line.len();
+            self.end = offset + line.len();
         } else if line.starts_with("@!@!@") {
             self.is_in_state = false;
-        } else if self.is_in_state && self.variable(line, start) {
+        } else if self.is_in_state && self.variable(line, offset) {
         } else if let Some(verdict) = verdict(line) {
             self.written.verdict = verdict;
             // In this case, the variables of a single state follow without a header.
@@ -118,18 +118,18 @@ impl Trace {
 
     /// Parses `/\ name = value`, or a continuation line of the previous value. A model with a
     /// single variable has no `/\`. Returns `false` if the line is neither.
-    fn variable(&mut self, line: &str, start: usize) -> bool {
+    fn variable(&mut self, line: &str, offset: usize) -> bool {
         let Some(state) = self.written.states.last_mut() else {
             return false;
         };
 
-        let end = start + line.len();
+        let end = offset + line.len();
         let is_first = state.variables.is_empty();
         if let Some((_, range)) = state.variables.last_mut()
             && (!self.value.is_complete() || range.start == range.end)
         {
             if range.start == range.end {
-                range.start = start;
+                range.start = offset;
             }
             range.end = end;
             self.end = end;
@@ -137,12 +137,12 @@ impl Trace {
             return true;
         }
 
-        let named = line.strip_prefix("/\\").or(line.strip_prefix('∧'));
-        let Some((name, value)) = named.unwrap_or(line).split_once('=') else {
+        let conjunct = line.strip_prefix("/\\").or(line.strip_prefix('∧'));
+        let Some((name, value)) = conjunct.unwrap_or(line).split_once('=') else {
             return false;
         };
-        let is_alone = is_first && !name.trim().contains(' ');
-        if named.is_none() && !is_alone {
+        let is_only_variable = is_first && !name.trim().contains(' ');
+        if conjunct.is_none() && !is_only_variable {
             return false;
         }
 
@@ -159,21 +159,21 @@ impl Trace {
     /// variables. A short state alone proves nothing, because `-difftrace` prints only what
     /// changes.
     fn drop_incomplete(&mut self) {
-        let is_end = self.end == self.written.source.text.trim_end().len();
+        let ends_in_state = self.end == self.written.source.text.trim_end().len();
         let [first, between @ .., last] = &self.written.states[..] else {
             return;
         };
-        let n_all = first.variables.len();
-        let is_short = |state: &WrittenState| state.variables.len() < n_all;
-        let names_all = !between.is_empty() && !between.iter().any(is_short);
-        if is_end && is_short(last) && (names_all || last.variables.is_empty()) {
+        let n_variables = first.variables.len();
+        let is_short = |state: &WrittenState| state.variables.len() < n_variables;
+        let has_full_states = !between.is_empty() && !between.iter().any(is_short);
+        if ends_in_state && is_short(last) && (has_full_states || last.variables.is_empty()) {
             self.written.states.pop();
             self.written.cut_off(self.end..self.end);
         }
 
         let states = &mut self.written.states;
-        let names_some = |state: &WrittenState| (1..n_all).contains(&state.variables.len());
-        if n_all > 1 && !states.iter().any(names_some) {
+        let is_partial = |state: &WrittenState| (1..n_variables).contains(&state.variables.len());
+        if n_variables > 1 && !states.iter().any(is_partial) {
             states.retain(|state| !state.variables.is_empty());
         }
     }

@@ -21,8 +21,8 @@ pub enum Value {
 
 impl Value {
     /// Returns `TRUE` or `FALSE`.
-    pub fn truth(holds: bool) -> Value {
-        Value::Atom(if holds { "TRUE" } else { "FALSE" }.to_string())
+    pub fn truth(value: bool) -> Value {
+        Value::Atom(if value { "TRUE" } else { "FALSE" }.to_string())
     }
 
     /// Returns the text of an atom.
@@ -83,16 +83,19 @@ impl Value {
             Value::Record(fields) => fields
                 .iter()
                 .find(|(name, _)| name == key)
-                .map(|(_, it)| it),
+                .map(|(_, entry)| entry),
             Value::Map(pairs) => {
                 let pair = pairs
                     .iter()
-                    .find(|(it, _)| it.atom() == Some(key) || it.in_short() == key);
+                    .find(|(entry, _)| entry.atom() == Some(key) || entry.in_short() == key);
                 pair.map(|(_, value)| value)
             }
             Value::List(items) => {
-                let nth = key.parse::<usize>().ok().and_then(|nth| nth.checked_sub(1));
-                nth.and_then(|nth| items.get(nth))
+                let index = key
+                    .parse::<usize>()
+                    .ok()
+                    .and_then(|index| index.checked_sub(1));
+                index.and_then(|index| items.get(index))
             }
             Value::Tagged(tag, value) if tag == key => Some(&**value),
             Value::Atom(text) if text == key => return Some(Cow::Owned(Value::truth(true))),
@@ -106,10 +109,10 @@ impl Value {
     /// field names, tags, and the names in sets.
     pub fn parts(&self) -> Vec<&str> {
         let is_set = matches!(self, Value::Set(_));
-        let mut parts: Vec<&str> = Vec::new();
+        let mut keys: Vec<&str> = Vec::new();
 
         for item in self.items().unwrap_or_default() {
-            let all: Vec<&str> = match item {
+            let item_keys: Vec<&str> = match item {
                 Value::Record(fields) => fields.iter().map(|(name, _)| name.as_str()).collect(),
                 Value::Tagged(tag, _) => vec![tag.as_str()],
                 Value::Atom(text) if is_set && text.starts_with(char::is_alphabetic) => {
@@ -118,13 +121,13 @@ impl Value {
                 _ => item.parts(),
             };
 
-            for part in all {
-                if !parts.contains(&part) {
-                    parts.push(part);
+            for key in item_keys {
+                if !keys.contains(&key) {
+                    keys.push(key);
                 }
             }
         }
-        parts
+        keys
     }
 
     /// Returns the value at `path`. A key that a set or a sequence does not have is looked up in
@@ -137,50 +140,50 @@ impl Value {
             return found.within(rest);
         }
 
-        let mut all = Vec::new();
+        let mut results = Vec::new();
         for item in self.items()? {
-            item.gather(path, &mut all);
+            item.gather(path, &mut results);
         }
 
         if matches!(self, Value::Set(_)) {
-            all.sort();
-            all.dedup();
+            results.sort();
+            results.dedup();
         }
 
-        if all.len() == 1 {
-            return all.pop();
+        if results.len() == 1 {
+            return results.pop();
         }
-        Some(Value::List(all))
+        Some(Value::List(results))
     }
 
     /// Appends the values at `path` to `matches`, descending into nested collections.
-    fn gather(&self, path: &[String], all: &mut Vec<Value>) {
+    fn gather(&self, path: &[String], matches: &mut Vec<Value>) {
         if let Some(found) = self.at(&path[0]) {
-            all.extend(found.within(&path[1..]));
+            matches.extend(found.within(&path[1..]));
             return;
         }
         for item in self.items().unwrap_or_default() {
-            item.gather(path, all);
+            item.gather(path, matches);
         }
     }
 
     /// Returns all atoms, separated by spaces: `c2 p3 1`.
     pub fn in_short(&self) -> String {
-        let all = |items: &mut dyn Iterator<Item = &Value>| {
+        let join = |items: &mut dyn Iterator<Item = &Value>| {
             items.map(Value::in_short).collect::<Vec<_>>().join(" ")
         };
         match self {
             Value::Atom(text) => text.clone(),
-            Value::Set(items) | Value::List(items) => all(&mut items.iter()),
-            Value::Record(fields) => all(&mut fields.iter().map(|(_, value)| value)),
-            Value::Map(pairs) => all(&mut pairs.iter().flat_map(|(key, value)| [key, value])),
+            Value::Set(items) | Value::List(items) => join(&mut items.iter()),
+            Value::Record(fields) => join(&mut fields.iter().map(|(_, value)| value)),
+            Value::Map(pairs) => join(&mut pairs.iter().flat_map(|(key, value)| [key, value])),
             Value::Tagged(tag, value) => format!("{tag} {}", value.in_short()),
         }
     }
 
     /// Formats the whole value in mathematical notation: `{⟨p3, 1⟩}`.
     pub fn in_full(&self) -> String {
-        let (open, all, close): (_, Vec<String>, _) = match self {
+        let (open, parts, close): (_, Vec<String>, _) = match self {
             Value::Atom(text) => return text.clone(),
             Value::Tagged(tag, value) => return format!("{tag}({})", value.in_full()),
             Value::Set(items) => ('{', items.iter().map(Value::in_full).collect(), '}'),
@@ -194,12 +197,12 @@ impl Value {
             Value::Map(pairs) => {
                 let pairs = pairs
                     .iter()
-                    .map(|(key, it)| format!("{} ↦ {}", key.in_full(), it.in_full()));
+                    .map(|(key, entry)| format!("{} ↦ {}", key.in_full(), entry.in_full()));
                 ('[', pairs.collect(), ']')
             }
         };
 
-        format!("{open}{}{close}", all.join(", "))
+        format!("{open}{}{close}", parts.join(", "))
     }
 }
 

@@ -76,12 +76,12 @@ pub struct State {
 
 /// Converts a syntax error in a trace into a diagnostic.
 pub fn mistake(source: &Arc<Source>, unexpected: Unexpected) -> Box<Diagnostic> {
-    let is_end = unexpected.is_end(&source.text);
+    let is_truncated = unexpected.is_end(&source.text);
     let Unexpected { at, expected } = unexpected;
-    let is_sign = expected.chars().all(|letter| letter.is_ascii_punctuation());
-    let mark = if is_sign { "`" } else { "" };
-    let message = format!("this trace cannot be read: expected {mark}{expected}{mark}");
-    let help = if is_end {
+    let is_token = expected.chars().all(|letter| letter.is_ascii_punctuation());
+    let quote = if is_token { "`" } else { "" };
+    let message = format!("this trace cannot be read: expected {quote}{expected}{quote}");
+    let help = if is_truncated {
         "the file ends too early; let the tool write it again"
     } else {
         "give the file as the tool has written it; if it is, please report this"
@@ -103,8 +103,8 @@ impl Written {
 
     /// Returns the trace, given the result of parsing it. A text that is truncated after at least
     /// one state causes a warning instead of an error.
-    pub fn until(mut self, read: Result<(), Unexpected>) -> Result<Written, Unexpected> {
-        match read {
+    pub fn until(mut self, result: Result<(), Unexpected>) -> Result<Written, Unexpected> {
+        match result {
             Err(unexpected) if self.states.is_empty() || !unexpected.is_end(&self.source.text) => {
                 return Err(unexpected);
             }
@@ -116,13 +116,13 @@ impl Written {
 
     /// Warns that the text ends in the middle of a state, and resets the verdict, which the
     /// remaining states do not support.
-    pub fn cut_off(&mut self, at: Range<usize>) {
+    pub fn cut_off(&mut self, range: Range<usize>) {
         self.end = End::Open;
         self.verdict = Verdict::Fine;
 
         let message = "this trace ends in the middle of a state, which is not told";
         let help = "to tell how it ends, save the whole output of the tool";
-        let warning = Diagnostic::warning(self.source.place(at), message);
+        let warning = Diagnostic::warning(self.source.place(range), message);
         self.advice.push(warning.help(help));
     }
 
@@ -134,21 +134,21 @@ impl Written {
             let unexpected = parse::value_at(text, range.clone()).err()?;
             unexpected.is_end(text).then_some(unexpected.at)
         });
-        if let Some(at) = cut.filter(|_| last > 0) {
+        if let Some(error_range) = cut.filter(|_| last > 0) {
             self.states.pop();
-            self.cut_off(at);
+            self.cut_off(error_range);
         }
     }
 
     /// Fills in the variables that a state omits because they have not changed. Drops the states
     /// before the first one with variables.
     pub fn inherit(&mut self) {
-        let mut before: Places = Vec::new();
+        let mut previous: Places = Vec::new();
 
         for state in &mut self.states {
-            if state.variables.len() < before.len() {
-                let written = std::mem::replace(&mut state.variables, before);
-                for (name, range) in written {
+            if state.variables.len() < previous.len() {
+                let changed = std::mem::replace(&mut state.variables, previous);
+                for (name, range) in changed {
                     match state.variables.iter_mut().find(|(known, _)| *known == name) {
                         Some(known) => known.1 = range,
                         None => state.variables.push((name, range)),
@@ -156,7 +156,7 @@ impl Written {
                 }
             }
 
-            before = state.variables.clone();
+            previous = state.variables.clone();
         }
         self.states.retain(|state| !state.variables.is_empty());
     }
@@ -166,7 +166,10 @@ impl Written {
         let first = &self.states[0];
         // Tools begin at 0 or 1, so only a larger first number is a gap.
         let before = (first.number > 1).then_some((0, first));
-        let pairs = self.states.windows(2).map(|two| (two[0].number, &two[1]));
+        let pairs = self
+            .states
+            .windows(2)
+            .map(|pair| (pair[0].number, &pair[1]));
 
         for (before, state) in before.into_iter().chain(pairs) {
             let (from, to) = (before + 1, state.number - 1);
@@ -179,33 +182,33 @@ impl Written {
                 Ordering::Greater => format!("states {from} to {to} are missing"),
             };
 
-            let place = self.source.place(state.variables[0].1.clone());
+            let span = self.source.place(state.variables[0].1.clone());
             let help = "the trace has lost some lines; save the output of the tool again";
-            let warning = Diagnostic::warning(place, message);
+            let warning = Diagnostic::warning(span, message);
             self.advice.push(warning.help(help));
         }
     }
 
     /// Parses the state at `index`. `previous` is the parsed state before it, if available; values
     /// with the same text are shared with it instead of being parsed again.
-    pub fn state(&self, nth: usize, before: Option<&State>) -> Result<State, Box<Diagnostic>> {
-        let written = &self.states[nth];
+    pub fn state(&self, index: usize, previous: Option<&State>) -> Result<State, Box<Diagnostic>> {
+        let raw = &self.states[index];
         let text = &self.source.text;
-        let earlier = before
-            .and_then(|_| nth.checked_sub(1))
-            .map(|nth| &self.states[nth].variables);
+        let earlier = previous
+            .and_then(|_| index.checked_sub(1))
+            .map(|index| &self.states[index].variables);
 
-        let mut variables = Vec::with_capacity(written.variables.len());
-        for (at, (name, range)) in written.variables.iter().enumerate() {
-            let known = earlier.and_then(|all| all.get(at)).zip(before);
-            let same = known.filter(|((other, there), before)| {
+        let mut variables = Vec::with_capacity(raw.variables.len());
+        for (position, (name, range)) in raw.variables.iter().enumerate() {
+            let known = earlier.and_then(|all| all.get(position)).zip(previous);
+            let same = known.filter(|((other, other_range), previous)| {
                 other == name
-                    && text[there.clone()] == text[range.clone()]
-                    && before.variables.len() > at
+                    && text[other_range.clone()] == text[range.clone()]
+                    && previous.variables.len() > position
             });
 
             let value = match same {
-                Some((_, before)) => before.variables[at].1.clone(),
+                Some((_, previous)) => previous.variables[position].1.clone(),
                 None => {
                     let value = parse::value_at(text, range.clone())
                         .map_err(|unexpected| mistake(&self.source, unexpected))?;
@@ -216,8 +219,8 @@ impl Written {
         }
 
         let mut state = State {
-            number: written.number,
-            action: written.action.clone(),
+            number: raw.number,
+            action: raw.action.clone(),
             variables,
         };
 

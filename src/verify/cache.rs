@@ -50,17 +50,17 @@ pub struct ResultCache {
 }
 
 /// Returns the cache key for a search. `input` must contain everything that its result depends on.
-pub fn key(asked: &impl Serialize) -> String {
-    hash(&json(&(VERSION, asked)))
+pub fn key(input: &impl Serialize) -> String {
+    hash(&json(&(VERSION, input)))
 }
 
 impl ResultCache {
     /// Parses the contents of `.checks`. Skips damaged lines, and returns an empty cache for a
     /// format newer than ours.
     pub fn read(text: &str) -> ResultCache {
-        let first = text.lines().next().unwrap_or_default();
-        let is_later = first.starts_with(FORMAT) && first != FORMAT_NOW;
-        if is_later {
+        let header = text.lines().next().unwrap_or_default();
+        let is_newer_format = header.starts_with(FORMAT) && header != FORMAT_NOW;
+        if is_newer_format {
             return ResultCache::default();
         }
         ResultCache {
@@ -79,8 +79,8 @@ impl ResultCache {
     pub fn write(&self) -> String {
         let mut text = String::new();
 
-        for fact in &self.facts {
-            let json = json(&fact);
+        for entry in &self.facts {
+            let json = json(&entry);
             text.push_str(&format!("{} {json}\n", checksum(&json)));
         }
 
@@ -124,7 +124,7 @@ mod tests {
 
     #[test]
     fn what_is_kept_is_read_as_it_was_written() {
-        let facts = SearchResult {
+        let result = SearchResult {
             states: 7,
             transitions: 9,
             depth: 3,
@@ -144,10 +144,10 @@ mod tests {
                 clicks: true,
             }),
         };
-        let kept = ResultCache {
-            facts: [(key(&"a"), facts), (key(&"b"), SearchResult::default())].into(),
+        let cache = ResultCache {
+            facts: [(key(&"a"), result), (key(&"b"), SearchResult::default())].into(),
         };
-        assert_eq!(ResultCache::read(&kept.write()), kept);
+        assert_eq!(ResultCache::read(&cache.write()), cache);
         assert_eq!(
             ResultCache::read("nonsense\n\t\t\n"),
             ResultCache::default()
@@ -156,12 +156,12 @@ mod tests {
 
     #[test]
     fn earlier_formats_are_read_and_later_ones_are_told() {
-        let kept = ResultCache {
+        let cache = ResultCache {
             facts: [(key(&"a"), SearchResult::default())].into(),
         };
-        let text = kept.write();
+        let text = cache.write();
         let (_, first_format) = text.split_once('\n').expect("it has a first line");
-        assert_eq!(ResultCache::read(first_format), kept);
+        assert_eq!(ResultCache::read(first_format), cache);
         let later = text.replace("format 2", "format 3");
         assert_eq!(ResultCache::read(&later), ResultCache::default());
         for (text, is_foreign) in [
@@ -178,22 +178,22 @@ mod tests {
 
     #[test]
     fn a_damaged_line_is_not_there() {
-        let facts = SearchResult {
+        let result = SearchResult {
             states: 77,
             run: vec![0, 12, 3],
             ..SearchResult::default()
         };
-        let kept = ResultCache {
-            facts: [(key(&"a"), facts)].into(),
+        let cache = ResultCache {
+            facts: [(key(&"a"), result)].into(),
         };
-        let whole = kept.write();
+        let intact = cache.write();
         for damaged in [
-            whole.replace("0,12,3", "0,12,4"),
-            whole.replace("77", "78"),
-            whole[..whole.len() - 2].to_string(),
-            whole.replacen(" [", "\t[", 1),
+            intact.replace("0,12,3", "0,12,4"),
+            intact.replace("77", "78"),
+            intact[..intact.len() - 2].to_string(),
+            intact.replacen(" [", "\t[", 1),
         ] {
-            assert_ne!(damaged, whole);
+            assert_ne!(damaged, intact);
             assert_eq!(
                 ResultCache::read(&damaged),
                 ResultCache::default(),

@@ -20,13 +20,13 @@ const SHOWN_MAX: u64 = 500_000;
 pub fn are_too_large(
     program: &Program,
     cluster: &Cluster,
-    asked: &Place,
+    cast_span: &Place,
     diagnostics: &mut Diagnostics,
 ) -> bool {
     let claims = program.searched_claims();
-    let are_claims = report(claims, cluster, SEARCHED_MAX, asked, diagnostics);
-    let are_rules = rules_are_too_large(program, cluster, asked, diagnostics);
-    are_claims || are_rules
+    let has_expensive_claims = report(claims, cluster, SEARCHED_MAX, cast_span, diagnostics);
+    let has_expensive_rules = rules_are_too_large(program, cluster, cast_span, diagnostics);
+    has_expensive_claims || has_expensive_rules
 }
 
 /// Reports the rules that do too much in one step, for example in three nested loops, and returns
@@ -34,7 +34,7 @@ pub fn are_too_large(
 fn rules_are_too_large(
     program: &Program,
     cluster: &Cluster,
-    asked: &Place,
+    cast_span: &Place,
     diagnostics: &mut Diagnostics,
 ) -> bool {
     let before = diagnostics.len();
@@ -47,9 +47,9 @@ fn rules_are_too_large(
                 "loop over fewer values, or use a smaller cast; the maximum is {SHOWN_MAX}"
             );
 
-            let place = program.source.place(rule.range.clone());
-            let mistake = Diagnostic::mistake(place, message);
-            diagnostics.push(mistake.also(asked.clone(), "with this cast").help(help));
+            let span = program.source.place(rule.range.clone());
+            let error = Diagnostic::mistake(span, message);
+            diagnostics.push(error.also(cast_span.clone(), "with this cast").help(help));
         }
     }
     diagnostics.len() > before
@@ -58,13 +58,15 @@ fn rules_are_too_large(
 /// Reports the claims that are too expensive for a page to evaluate while the scene plays, and
 /// returns whether there are any.
 pub fn of_judges_are_too_large(play: &Play, diagnostics: &mut Diagnostics) -> bool {
-    let judges = play.judges().map(|(claim, ..)| claim);
-    let asked = play
+    let displayed = play.judges().map(|(claim, ..)| claim);
+    let requested = play
         .find
         .iter()
         .map(|find| &play.program.claims[find.claim])
-        .filter(|it| it.kind != ClaimKind::Eventually && it.register.is_none());
-    let claims = judges.chain(asked);
+        .filter(|claim_to_find| {
+            claim_to_find.kind != ClaimKind::Eventually && claim_to_find.register.is_none()
+        });
+    let claims = displayed.chain(requested);
     report(claims, &play.cluster, SHOWN_MAX, &play.place, diagnostics)
 }
 
@@ -72,20 +74,21 @@ pub fn of_judges_are_too_large(play: &Play, diagnostics: &mut Diagnostics) -> bo
 fn report<'c>(
     claims: impl Iterator<Item = &'c Claim>,
     cluster: &Cluster,
-    max: u64,
-    asked: &Place,
+    cost_max: u64,
+    cast_span: &Place,
     diagnostics: &mut Diagnostics,
 ) -> bool {
     let before = diagnostics.len();
     for claim in claims {
         let cost = claims::cost_of(claim, cluster);
-        if cost > max {
+        if cost > cost_max {
             let message = format!("`{}` looks at {cost} values in a single state", claim.name);
-            let help =
-                format!("refer to fewer actors in it, or use a smaller cast; the maximum is {max}");
+            let help = format!(
+                "refer to fewer actors in it, or use a smaller cast; the maximum is {cost_max}"
+            );
 
-            let mistake = Diagnostic::mistake(claim.place.clone(), message);
-            diagnostics.push(mistake.also(asked.clone(), "with this cast").help(help));
+            let error = Diagnostic::mistake(claim.place.clone(), message);
+            diagnostics.push(error.also(cast_span.clone(), "with this cast").help(help));
         }
     }
     diagnostics.len() > before

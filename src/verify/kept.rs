@@ -13,26 +13,34 @@ use crate::words::capitalized;
 
 /// Returns the TOML of a scene that replays `counterexample`, with one sentence per move. Returns
 /// `None` if the run is empty, violates no invariant, or cannot be expressed as a story.
-pub fn scene(question: &Question<'_>, protocol: &str, broken: &Counterexample) -> Option<String> {
-    let rules = question.rules;
-    let Violation::Claim(claim) = broken.violation else {
+pub fn scene(
+    spec: &Question<'_>,
+    protocol: &str,
+    counterexample: &Counterexample,
+) -> Option<String> {
+    let rules = spec.rules;
+    let Violation::Claim(claim) = counterexample.violation else {
         return None;
     };
     let claim = &rules.program.claims[claim];
-    if claim.kind != ClaimKind::Invariant || broken.moves.is_empty() {
+    if claim.kind != ClaimKind::Invariant || counterexample.moves.is_empty() {
         return None;
     }
 
     // Each move becomes one beat. A counterexample has an order but no times, so all times are 0.
-    let mut world = question.start.clone();
+    let mut world = spec.start.clone();
     let mut parts = Vec::new();
-    for one in &broken.moves {
+    for next_move in &counterexample.moves {
         let mut before = world.clone();
-        let steps = moves::steps(rules, &mut world, one, question.drive).ok()?;
+        let steps = moves::steps(rules, &mut world, next_move, spec.drive).ok()?;
         let events = steps.into_iter().map(|step| {
-            let happened = before.apply(rules, step).ok()??;
+            let outcome = before.apply(rules, step).ok()??;
             let at = 0;
-            Some(Event { at, step, happened })
+            Some(Event {
+                at,
+                step,
+                happened: outcome,
+            })
         });
         parts.push(Part {
             events: events.collect::<Option<_>>()?,
@@ -41,20 +49,20 @@ pub fn scene(question: &Question<'_>, protocol: &str, broken: &Counterexample) -
         });
     }
 
-    let stage = Stage {
+    let config = Stage {
         rules,
-        drive: question.drive,
-        opening: &question.start,
+        drive: spec.drive,
+        opening: &spec.start,
         timing: &Timing::drawn(1),
         has_waits: true,
         told: None,
         is_varied: false,
     };
-    let wordings = record(stage, false, &parts).ok()?;
-    let (sentences, _) = sentences(rules, &question.start, &broken.moves, question.drive);
+    let scripts = record(config, false, &parts).ok()?;
+    let (sentences, _) = sentences(rules, &spec.start, &counterexample.moves, spec.drive);
     let story: Vec<Sentence> = sentences
         .into_iter()
-        .zip(wordings)
+        .zip(scripts)
         .map(|(say, wording)| Sentence {
             say: capitalized(&say),
             wording,
@@ -78,7 +86,8 @@ pub fn scene(question: &Question<'_>, protocol: &str, broken: &Counterexample) -
 }
 
 /// Formats an inline TOML table: `{ client = 1, server = 3 }`.
-fn table<N: ToString>(all: impl Iterator<Item = (impl AsRef<str>, N)>) -> String {
-    let all = all.map(|(name, number)| format!("{} = {}", name.as_ref(), number.to_string()));
-    format!("{{ {} }}", all.collect::<Vec<String>>().join(", "))
+fn table<N: ToString>(entries: impl Iterator<Item = (impl AsRef<str>, N)>) -> String {
+    let entries =
+        entries.map(|(name, number)| format!("{} = {}", name.as_ref(), number.to_string()));
+    format!("{{ {} }}", entries.collect::<Vec<String>>().join(", "))
 }

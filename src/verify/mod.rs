@@ -60,21 +60,21 @@ pub struct Verified {
 pub fn verify(
     protocols: &Protocols,
     scenes: &[Scene],
-    kept: &mut ResultCache,
-    searches: Searches,
-    news: &mut OnNews<'_>,
+    cache: &mut ResultCache,
+    mode: Searches,
+    on_event: &mut OnNews<'_>,
     diagnostics: &mut Diagnostics,
 ) -> Verified {
     // Entries are copied back as they are used, which evicts the stale ones.
-    let known = std::mem::take(kept);
-    let mut work = Session {
-        known,
-        kept,
-        news,
+    let old_cache = std::mem::take(cache);
+    let mut session = Session {
+        known: old_cache,
+        kept: cache,
+        news: on_event,
         diagnostics,
         verdicts: Vec::new(),
         broken: BTreeSet::new(),
-        is_over: searches == Searches::Later,
+        is_over: mode == Searches::Later,
         unsearched: 0,
     };
 
@@ -88,65 +88,66 @@ pub fn verify(
 
     let mut jobs: Vec<Job<'_>> = Vec::new();
     for (name, program) in &programs {
-        jobs.extend(work.jobs(name, program));
+        jobs.extend(session.jobs(name, program));
     }
-    jobs.iter_mut().for_each(|job| work.recall(job));
+    jobs.iter_mut().for_each(|job| session.recall(job));
     for job in jobs.iter_mut().filter(|job| job.search.runs == Runs::Every) {
-        work.search(job, SMALL);
+        session.search(job, SMALL);
     }
-    jobs.iter_mut().for_each(|job| work.probe(job));
+    jobs.iter_mut().for_each(|job| session.probe(job));
 
     let findings = scenes
         .iter()
-        .map(|scene| of_scene(&mut work, scene))
+        .map(|scene| of_scene(&mut session, scene))
         .collect();
-    jobs.iter_mut().for_each(|job| work.search(job, usize::MAX));
-    work.unreached(&jobs);
+    jobs.iter_mut()
+        .for_each(|job| session.search(job, usize::MAX));
+    session.unreached(&jobs);
 
-    let unsearched = work.unsearched + jobs.iter().filter(|job| job.facts.is_none()).count();
+    let unsearched = session.unsearched + jobs.iter().filter(|job| job.facts.is_none()).count();
     Verified {
-        verdicts: work.verdicts,
+        verdicts: session.verdicts,
         findings,
         unsearched,
     }
 }
 
 /// Searches a scene, its variants, and the claims on which its quiz answers depend.
-fn of_scene(work: &mut Session<'_, '_>, scene: &Scene) -> SceneFindings {
+fn of_scene(session: &mut Session<'_, '_>, scene: &Scene) -> SceneFindings {
     let Some(play) = &scene.play else {
         return SceneFindings::default();
     };
-    let own = work.scene(&scene.name, play);
+    let own = session.scene(&scene.name, play);
 
     let mut switches = Vec::new();
 
     for variant in &play.switches {
-        let words = variant.changed.as_ref().map_or(String::new(), |label| {
-            let is_in = variant.with.contains(label);
-            format!("{} {label}", if is_in { "with" } else { "without" })
+        let suffix = variant.changed.as_ref().map_or(String::new(), |label| {
+            let is_added = variant.with.contains(label);
+            format!("{} {label}", if is_added { "with" } else { "without" })
         });
-        switches.push(work.scene(&format!("{} {words}", scene.name), variant));
+        switches.push(session.scene(&format!("{} {suffix}", scene.name), variant));
     }
 
-    let turned = play
+    let number_variants = play
         .turned
         .iter()
-        .map(|scene| work.scene(&scene.name, scene.play.as_ref()?))
+        .map(|scene| session.scene(&scene.name, scene.play.as_ref()?))
         .collect();
 
-    let asked: BTreeSet<ClaimId> = play
+    let quiz_claims: BTreeSet<ClaimId> = play
         .answers
         .iter()
         .filter_map(Answer::asks_search)
         .collect();
-    let answers = asked.into_iter().filter_map(|claim| {
-        let result = work.answer(&scene.name, play, claim)?;
+    let answers = quiz_claims.into_iter().filter_map(|claim| {
+        let result = session.answer(&scene.name, play, claim)?;
         Some((claim, result))
     });
     SceneFindings {
         own,
         switches,
-        turned,
+        turned: number_variants,
         answers: answers.collect(),
     }
 }

@@ -29,10 +29,10 @@ pub fn warn(protocols: &Protocols, scenes: &[Scene], diagnostics: &mut Diagnosti
 
         let by_hand = role.rules.iter().find(|rule| rule.is_by_hand());
         let range = by_hand.map_or(0..0, |rule| rule.range.clone());
-        let who = &role.plural;
-        let message = format!("{who} can crash too, because no role is `outside` the service");
-        let place = program.source.place(range);
-        diagnostics.push(Diagnostic::warning(place, message).help(remedy(role)));
+        let plural = &role.plural;
+        let message = format!("{plural} can crash too, because no role is `outside` the service");
+        let span = program.source.place(range);
+        diagnostics.push(Diagnostic::warning(span, message).help(remedy(role)));
     }
 }
 

@@ -82,12 +82,12 @@ impl Job<'_> {
 impl Session<'_, '_> {
     /// Creates a job for each search of a protocol. Reports and omits those that are too expensive
     /// or have no valid initial state.
-    pub fn jobs<'a>(&mut self, name: &'a str, program: &'a Program) -> Vec<Job<'a>> {
+    pub fn jobs<'a>(&mut self, protocol_name: &'a str, program: &'a Program) -> Vec<Job<'a>> {
         let mut jobs = Vec::new();
         for search in &program.searches {
             let cluster = Cluster::new(&search.cast, search.limits.clone());
             if costs::are_too_large(program, &cluster, &search.place, self.diagnostics) {
-                self.broken.insert(name.to_string());
+                self.broken.insert(protocol_name.to_string());
                 continue;
             }
 
@@ -97,15 +97,15 @@ impl Session<'_, '_> {
             };
 
             if let Err(fault) = World::first(rules) {
-                let mistake = mistakes::fault(program, &fault, &search.place);
-                self.diagnostics.push(mistake);
-                self.broken.insert(name.to_string());
+                let error = mistakes::fault(program, &fault, &search.place);
+                self.diagnostics.push(error);
+                self.broken.insert(protocol_name.to_string());
                 continue;
             }
 
             let searched = searched(program, search);
             let mut job = Job {
-                name,
+                name: protocol_name,
                 program,
                 search,
                 cluster,
@@ -122,65 +122,63 @@ impl Session<'_, '_> {
     /// Completes a job from the cache, if its result is there.
     pub fn recall(&mut self, job: &mut Job<'_>) {
         job.facts = self.known.facts.get(&job.key).cloned();
-        if let Some(facts) = &job.facts {
-            let facts = facts.clone();
-            self.report_gaps(job, &facts);
-            self.conclude(job.name, &job.searched, &job.key, facts, true);
+        if let Some(result) = &job.facts {
+            let result = result.clone();
+            self.report_gaps(job, &result);
+            self.conclude(job.name, &job.searched, &job.key, result, true);
         }
     }
 
     /// Warns about what a search left unchecked. A cached result gives the same warnings as a new
     /// one.
-    fn report_gaps(&mut self, job: &Job<'_>, facts: &SearchResult) {
+    fn report_gaps(&mut self, job: &Job<'_>, result: &SearchResult) {
         let (program, search) = (job.program, job.search);
         let warnings = &mut *self.diagnostics;
-        warnings.extend(violations::never_ends(program, facts, &search.place));
-        warnings.extend(violations::incomplete(program, facts, search));
-        warnings.extend(violations::undecided(program, facts, &search.place));
+        warnings.extend(violations::never_ends(program, result, &search.place));
+        warnings.extend(violations::incomplete(program, result, search));
+        warnings.extend(violations::undecided(program, result, &search.place));
     }
 
     /// Runs a job unless it has a result. If `states_max` cuts it short of its own state limit, no
     /// result is recorded, so that a later call can run it in full.
-    pub fn search(&mut self, job: &mut Job<'_>, limit: usize) {
-        let Some(question) = self.open(job) else {
+    pub fn search(&mut self, job: &mut Job<'_>, states_max: usize) {
+        let Some(spec) = self.open(job) else {
             return;
         };
 
         let Search { states, runs, .. } = *job.search;
-        let own = states.map_or(STATES_MAX, |states| states as usize);
+        let own_states_max = states.map_or(STATES_MAX, |states| states as usize);
         let bytes = states.map_or(BYTES_MAX, |_| BYTES_MAX_ASKED);
         let endless = states.map_or(ENDLESS, |_| usize::MAX);
         let name = format!("{}: {}", job.name, job.searched);
 
         let finding = match runs {
             Runs::Every => {
-                let small = Bounds {
+                let pass_limits = Bounds {
                     bytes,
                     endless,
-                    ..bounds(own.min(limit))
+                    ..bounds(own_states_max.min(states_max))
                 };
-                let finding = self.ask(&name, &question, Method::Every, small);
-                let whole = Bounds {
+                let finding = self.ask(&name, &spec, Method::Every, pass_limits);
+                let full_limits = Bounds {
                     bytes,
-                    ..bounds(own)
+                    ..bounds(own_states_max)
                 };
-                self.eventually(job, &question, whole, finding)
+                self.eventually(job, &spec, full_limits, finding)
             }
             Runs::Orders(walks) => {
-                self.ask(&name, &question, Method::Orders(walks), bounds(STATES_MAX))
+                self.ask(&name, &spec, Method::Orders(walks), bounds(STATES_MAX))
             }
-            Runs::Timed(runs) => {
-                self.ask(&name, &question, Method::Timed(runs), bounds(STATES_MAX))
-            }
+            Runs::Timed(runs) => self.ask(&name, &spec, Method::Timed(runs), bounds(STATES_MAX)),
         };
 
-        if let Some(broken) = &finding.broken {
-            self.report(job, &question, broken, job.search.runs == Runs::Every);
-        } else if !self.is_over && (finding.complete || limit >= own) {
-            let facts = SearchResult::of(&finding, job.program);
-            self.report_gaps(job, &facts);
-            self.conclude(job.name, &job.searched, &job.key, facts.clone(), false);
-            job.facts = Some(facts);
+        if let Some(counterexample) = &finding.broken {
+            self.report(job, &spec, counterexample, job.search.runs == Runs::Every);
+        } else if !self.is_over && (finding.complete || states_max >= own_states_max) {
+            let result = SearchResult::of(&finding, job.program);
+            self.report_gaps(job, &result);
+            self.conclude(job.name, &job.searched, &job.key, result.clone(), false);
+            job.facts = Some(result);
         }
     }
 
@@ -189,8 +187,8 @@ impl Session<'_, '_> {
     fn eventually(
         &mut self,
         job: &Job<'_>,
-        question: &Question<'_>,
-        bounds: Bounds,
+        spec: &Question<'_>,
+        limits: Bounds,
         mut finding: Finding,
     ) -> Finding {
         let mut claims = job.program.claims_of(&ClaimKind::Eventually).peekable();
@@ -206,11 +204,11 @@ impl Session<'_, '_> {
         // For liveness, messages arrive unless the search asks for `losses`.
         let faults = Faults {
             losses: job.search.losses,
-            ..question.faults
+            ..spec.faults
         };
-        let question = Question {
+        let spec = Question {
             faults,
-            ..question.clone()
+            ..spec.clone()
         };
 
         let name = format!("{}: what must happen", job.name);
@@ -220,7 +218,7 @@ impl Session<'_, '_> {
 
         let Finding {
             broken, undecided, ..
-        } = self.ask(&name, &question, method, bounds);
+        } = self.ask(&name, &spec, method, limits);
         finding.broken = broken;
         finding.undecided.extend(undecided);
         finding
@@ -232,22 +230,22 @@ impl Session<'_, '_> {
         if matches!(job.search.runs, Runs::Timed(_)) {
             return;
         }
-        let Some(question) = self.open(job) else {
+        let Some(spec) = self.open(job) else {
             return;
         };
 
         let name = format!("{}: {}", job.name, job.searched);
-        let finding = self.ask(&name, &question, Method::Orders(PROBES), bounds(STATES_MAX));
-        if let Some(broken) = &finding.broken {
-            self.report(job, &question, broken, false);
+        let finding = self.ask(&name, &spec, Method::Orders(PROBES), bounds(STATES_MAX));
+        if let Some(counterexample) = &finding.broken {
+            self.report(job, &spec, counterexample, false);
         }
     }
 
     /// Returns the spec of a job, unless the job is done, its protocol has failed, or searching has
     /// stopped.
     fn open<'j>(&self, job: &'j Job<'_>) -> Option<Question<'j>> {
-        let is_open = !self.is_over && job.facts.is_none() && !self.broken.contains(job.name);
-        is_open.then(|| job.question()).flatten()
+        let is_pending = !self.is_over && job.facts.is_none() && !self.broken.contains(job.name);
+        is_pending.then(|| job.question()).flatten()
     }
 
     /// Reports a violation in a protocol, with the shortest counterexample that can be found
@@ -255,7 +253,7 @@ impl Session<'_, '_> {
     fn report(
         &mut self,
         job: &Job<'_>,
-        question: &Question<'_>,
+        spec: &Question<'_>,
         broken: &Counterexample,
         is_shortest: bool,
     ) {
@@ -266,16 +264,16 @@ impl Session<'_, '_> {
         let shorter = may_be_shorter
             .then(|| {
                 let name = format!("{}: a shorter run", job.name);
-                let finding = self.ask(&name, question, Method::Every, bounds(SHORTER));
+                let finding = self.ask(&name, spec, Method::Every, bounds(SHORTER));
                 finding.broken
             })
             .flatten();
 
         let is_shortest = is_shortest || shorter.is_some();
         let broken = shorter.as_ref().unwrap_or(broken);
-        let mut mistake = violations::broken(question, broken, &job.search.place, is_shortest);
-        mistake.scene = kept::scene(question, job.name, broken);
-        self.diagnostics.push(mistake);
+        let mut error = violations::broken(spec, broken, &job.search.place, is_shortest);
+        error.scene = kept::scene(spec, job.name, broken);
+        self.diagnostics.push(error);
     }
 
     /// Reports goals that no search of their protocol reaches.
@@ -290,20 +288,20 @@ impl Session<'_, '_> {
             if self.broken.contains(name) || jobs.iter().any(|job| job.facts.is_none()) {
                 continue;
             }
-            let facts = jobs.iter().filter_map(|job| job.facts.as_ref());
-            let reached: BTreeSet<&String> = facts.flat_map(|facts| &facts.goals).collect();
+            let results = jobs.iter().filter_map(|job| job.facts.as_ref());
+            let reached: BTreeSet<&String> = results.flat_map(|results| &results.goals).collect();
 
             let goals = jobs[0]
                 .program
                 .claims
                 .iter()
-                .filter(|it| it.kind == ClaimKind::Goal);
+                .filter(|claim| claim.kind == ClaimKind::Goal);
 
             for goal in goals.filter(|goal| !reached.contains(&goal.name)) {
                 let message = format!("no run reaches `{}`", goal.name);
                 let help = "search a larger cast, or change the goal to something that can happen";
-                let mistake = Diagnostic::mistake(goal.place.clone(), message);
-                self.diagnostics.push(mistake.help(help));
+                let error = Diagnostic::mistake(goal.place.clone(), message);
+                self.diagnostics.push(error.help(help));
             }
         }
     }
@@ -332,21 +330,21 @@ fn searched(program: &Program, search: &Search) -> String {
 
     let is_fair = search.fair_losses;
     let losses = if is_fair { "fair losses" } else { "losses" };
-    for (is_so, what) in [
+    for (is_enabled, fault) in [
         (search.crashes, "crashes"),
         (search.duplicates, "duplicates"),
         (search.losses, losses),
     ] {
-        if is_so {
-            parts.push(what.to_string());
+        if is_enabled {
+            parts.push(fault.to_string());
         }
     }
 
     parts.extend(search.states.map(|states| format!("states {states}")));
 
-    let within = Within {
+    let bounds = Within {
         clicks: search.clicks,
         per_channel: search.per_channel,
     };
-    format!("{runs} of {}{}", parts.join(", "), at_most(within))
+    format!("{runs} of {}{}", parts.join(", "), at_most(bounds))
 }

@@ -48,18 +48,18 @@ impl Session<'_, '_> {
         }
 
         let subject = format!("{name} ({})", play.protocol);
-        let what = format!("what readers can do{}", at_most(within(play)));
+        let description = format!("what readers can do{}", at_most(within(play)));
         let key = key_of(play);
 
         // An earlier scene of this build may have the same key.
-        let known = self
+        let cached = self
             .known
             .facts
             .get(&key)
             .or_else(|| self.kept.facts.get(&key));
-        if let Some(facts) = known.filter(|facts| is_sound(play, facts)).cloned() {
-            self.conclude(&subject, &what, &key, facts.clone(), true);
-            return Some(facts);
+        if let Some(result) = cached.filter(|result| is_sound(play, result)).cloned() {
+            self.conclude(&subject, &description, &key, result.clone(), true);
+            return Some(result);
         }
 
         // If a protocol violates a claim, so do its scenes, and that has already been reported.
@@ -68,9 +68,9 @@ impl Session<'_, '_> {
             return None;
         }
 
-        let name = format!("{subject}: {what}");
+        let name = format!("{subject}: {description}");
 
-        let facts = if play.changed.is_some() && play.find.is_none() {
+        let result = if play.changed.is_some() && play.find.is_none() {
             self.search_struck(&name, play)
         } else {
             self.search_scene(&name, play)?
@@ -82,8 +82,8 @@ impl Session<'_, '_> {
             return None;
         }
 
-        self.conclude(&subject, &what, &key, facts.clone(), false);
-        Some(facts)
+        self.conclude(&subject, &description, &key, result.clone(), false);
+        Some(result)
     }
 
     /// Searches all runs of a scene for a counterexample to a claim on which a quiz answer depends.
@@ -100,38 +100,38 @@ impl Session<'_, '_> {
             ..question(play, &program)
         };
 
-        let asked = &play.program.claims[claim].name;
+        let claim_name = &play.program.claims[claim].name;
         let subject = format!("{name} ({})", play.protocol);
-        let what = format!("whether `{asked}` always holds");
+        let description = format!("whether `{claim_name}` always holds");
 
         let key = key(&("answer", &question, play.budget.states));
-        let known = self
+        let cached = self
             .known
             .facts
             .get(&key)
             .or_else(|| self.kept.facts.get(&key))
             .cloned();
-        let is_kept = known.is_some();
+        let is_cached = cached.is_some();
 
-        let facts = match known {
-            Some(facts) => facts,
+        let result = match cached {
+            Some(result) => result,
             None if self.is_over => {
                 self.unsearched += 1;
                 return None;
             }
             None => {
-                let name = format!("{subject}: {what}");
+                let name = format!("{subject}: {description}");
                 SearchResult::of(&self.search_far(&name, play, &question), &program)
             }
         };
 
-        if self.is_over && !is_kept {
+        if self.is_over && !is_cached {
             self.unsearched += 1;
             return None;
         }
 
-        self.conclude(&subject, &what, &key, facts.clone(), is_kept);
-        Some(facts)
+        self.conclude(&subject, &description, &key, result.clone(), is_cached);
+        Some(result)
     }
 
     /// Searches a scene. Returns `None` after reporting a violation that the scene does not expect.
@@ -148,27 +148,27 @@ impl Session<'_, '_> {
             finding = self.run_scene(name, play, &program);
         }
 
-        let mut facts = SearchResult::of(&finding, &program);
-        facts.run = written(play, asked_for(play, &finding));
+        let mut result = SearchResult::of(&finding, &program);
+        result.run = written(play, asked_for(play, &finding));
 
         if let Some(broken) = &finding.broken {
             if !may_break(play, &broken.violation) {
                 self.report_scene(play, &program, &finding);
                 return None;
             }
-            facts.repeats_from = broken.endless.as_ref().map(|endless| endless.repeats_from);
+            result.repeats_from = broken.endless.as_ref().map(|endless| endless.repeats_from);
 
             // The search stopped at the violation, so it has not seen the states beyond it.
-            let is_missing = facts.run.is_empty() && play.find.is_some();
+            let is_missing = result.run.is_empty() && play.find.is_some();
             if is_missing || play.endings.is_some() {
-                facts = self.search_beyond(name, play, &program, facts);
+                result = self.search_beyond(name, play, &program, result);
             }
         }
 
         if play.endings.is_some() {
-            facts.endings = endings::find(play, &facts.outcomes);
+            result.endings = endings::find(play, &result.outcomes);
         }
-        Some(facts)
+        Some(result)
     }
 
     /// Searches a scene again without the claims that may be violated, and merges the result with
@@ -178,22 +178,22 @@ impl Session<'_, '_> {
         name: &str,
         play: &Play,
         program: &Program,
-        before: SearchResult,
+        first_result: SearchResult,
     ) -> SearchResult {
         let program = with_claims(program, |_, claim| {
             matches!(claim.kind, ClaimKind::Goal | ClaimKind::Possible)
         });
-        let beyond = self.run_scene(name, play, &program);
-        let run = if before.run.is_empty() {
-            written(play, asked_for(play, &beyond))
+        let finding = self.run_scene(name, play, &program);
+        let run = if first_result.run.is_empty() {
+            written(play, asked_for(play, &finding))
         } else {
-            before.run
+            first_result.run
         };
         SearchResult {
             run,
-            broken: before.broken,
-            repeats_from: before.repeats_from,
-            ..SearchResult::of(&beyond, &program)
+            broken: first_result.broken,
+            repeats_from: first_result.repeats_from,
+            ..SearchResult::of(&finding, &program)
         }
     }
 
@@ -207,7 +207,7 @@ impl Session<'_, '_> {
         // Only the exhaustive search is breadth-first.
         let is_shortest = finding.counted == Unit::States;
         let question = question(play, program);
-        let mut mistake = violations::broken(&question, broken, &play.place, is_shortest);
+        let mut error = violations::broken(&question, broken, &play.place, is_shortest);
 
         if let Violation::Claim(claim) = broken.violation
             && play.find.is_none()
@@ -215,18 +215,18 @@ impl Session<'_, '_> {
         {
             let name = &program.claims[claim].name;
             let hint = format!("\nTo show this run on the slide, write `find = \"{name}\"`");
-            mistake.help.get_or_insert_default().text.push_str(&hint);
+            error.help.get_or_insert_default().text.push_str(&hint);
         }
 
-        self.diagnostics.push(mistake);
+        self.diagnostics.push(error);
     }
 
     /// Finds what goes wrong in a variant in which a reader has changed a line or a number. Prefers
     /// a state invariant, because protocols are designed around those; otherwise tries the step
     /// claims.
     fn search_struck(&mut self, name: &str, play: &Play) -> SearchResult {
-        let of_states = with_claims(&play.program, |_, claim| claim.never().is_none());
-        let mut finding = self.run_scene(name, play, &of_states);
+        let without_step_claims = with_claims(&play.program, |_, claim| claim.never().is_none());
+        let mut finding = self.run_scene(name, play, &without_step_claims);
         let mut claims = play.program.claims.iter();
         if finding.broken.is_none() && claims.any(|claim| claim.never().is_some()) {
             finding = self.run_scene(name, play, &play.program);
@@ -243,23 +243,23 @@ impl Session<'_, '_> {
     /// Looks for the requested run within the bounds of the protocol's own searches. Most such runs
     /// fit in them, and without bounds a search may never end. Returns `None` if this shortcut does
     /// not apply or finds nothing.
-    fn run_within(&mut self, name: &str, play: &Play, question: &Question<'_>) -> Option<Finding> {
-        let within = bounds_of(play);
+    fn run_within(&mut self, name: &str, play: &Play, spec: &Question<'_>) -> Option<Finding> {
+        let search_bounds = bounds_of(play);
 
-        let is_shortest_or_endless = play.find.as_ref().is_some_and(|find| {
-            let kind = &question.rules.program.claims[find.claim].kind;
+        let needs_unbounded_search = play.find.as_ref().is_some_and(|find| {
+            let kind = &spec.rules.program.claims[find.claim].kind;
             find.is_dare || matches!(kind, ClaimKind::Eventually | ClaimKind::Possible)
         });
 
-        if !looks_for_a_run(play) || within.is_everything() || is_shortest_or_endless {
+        if !looks_for_a_run(play) || search_bounds.is_everything() || needs_unbounded_search {
             return None;
         }
 
-        let question = Question {
-            within,
-            ..question.clone()
+        let spec = Question {
+            within: search_bounds,
+            ..spec.clone()
         };
-        let finding = self.ask(name, &question, Method::Every, bounds(SCENE_ENDLESS));
+        let finding = self.ask(name, &spec, Method::Every, bounds(SCENE_ENDLESS));
         let is_found = finding.broken.is_some() || asked_for(play, &finding).is_some();
         is_found.then_some(finding)
     }
@@ -273,9 +273,9 @@ impl Session<'_, '_> {
         }
 
         let find = play.find.as_ref();
-        let found = find.map(|find| &program.claims[find.claim].kind);
+        let requested_kind = find.map(|find| &program.claims[find.claim].kind);
 
-        match found {
+        match requested_kind {
             Some(ClaimKind::Eventually) => {
                 let method = Method::Fair { fair_losses: false };
                 return self.ask(name, &question, method, bounds(FIND_STATES));
@@ -293,12 +293,12 @@ impl Session<'_, '_> {
             _ => {}
         }
 
-        let small = Bounds {
+        let scene_limits = Bounds {
             bytes: SCENE_BYTES,
-            endless: found.map_or(SCENE_ENDLESS, |_| usize::MAX),
+            endless: requested_kind.map_or(SCENE_ENDLESS, |_| usize::MAX),
             ..bounds(play.budget.states as usize)
         };
-        let finding = self.ask(name, &question, Method::Every, small);
+        let finding = self.ask(name, &question, Method::Every, scene_limits);
 
         if finding.complete || finding.broken.is_some() {
             return finding;
@@ -316,10 +316,10 @@ impl Session<'_, '_> {
 
     /// Searches for the fewest moves that win a dare. If the state space is infinite, only the runs
     /// within the protocol's bounds are searched to their end.
-    fn search_dare(&mut self, name: &str, play: &Play, question: &Question<'_>) -> Finding {
-        let within = bounds_of(play);
-        if within.is_everything() {
-            return self.search_far(name, play, question);
+    fn search_dare(&mut self, name: &str, play: &Play, spec: &Question<'_>) -> Finding {
+        let search_bounds = bounds_of(play);
+        if search_bounds.is_everything() {
+            return self.search_far(name, play, spec);
         }
 
         // Readers are not bound by `clicks 4`, so only a search without bounds can prove that a run
@@ -328,24 +328,24 @@ impl Session<'_, '_> {
             endless: SCENE_ENDLESS,
             ..bounds(play.budget.states as usize)
         };
-        let near = self.ask(name, question, Method::Every, budget);
-        if near.complete || near.broken.is_some() || self.is_over {
-            return near;
+        let unbounded = self.ask(name, spec, Method::Every, budget);
+        if unbounded.complete || unbounded.broken.is_some() || self.is_over {
+            return unbounded;
         }
 
-        let question = Question {
-            within,
-            ..question.clone()
+        let spec = Question {
+            within: search_bounds,
+            ..spec.clone()
         };
-        let bounded = self.search_far(name, play, &question);
-        if bounded.broken.is_none() && asked_for(play, &near).is_some() {
-            return near;
+        let bounded = self.search_far(name, play, &spec);
+        if bounded.broken.is_none() && asked_for(play, &unbounded).is_some() {
+            return unbounded;
         }
 
         Finding {
             complete: false,
-            depth: near.depth,
-            states: near.states.max(bounded.states),
+            depth: unbounded.depth,
+            states: unbounded.states.max(bounded.states),
             ..bounded
         }
     }
@@ -353,21 +353,21 @@ impl Session<'_, '_> {
     /// Searches up to [`FIND_STATES_MAX`] states, or the scene's budget if that is larger. If the
     /// state space is infinite, it stops early once it has the requested run; otherwise it starts
     /// over with a progress line that says so.
-    fn search_far(&mut self, name: &str, play: &Play, question: &Question<'_>) -> Finding {
-        let far = bounds(FIND_STATES.max(play.budget.states as usize));
-        let until_endless = Bounds {
+    fn search_far(&mut self, name: &str, play: &Play, spec: &Question<'_>) -> Finding {
+        let limits = bounds(FIND_STATES.max(play.budget.states as usize));
+        let early_limits = Bounds {
             endless: SCENE_ENDLESS,
-            ..far
+            ..limits
         };
 
-        let finding = self.ask(name, question, Method::Every, until_endless);
+        let finding = self.ask(name, spec, Method::Every, early_limits);
         if finding.unbounded.is_none() || asked_for(play, &finding).is_some() || self.is_over {
             return finding;
         }
 
-        let states = grouped(far.states as u64);
+        let states = grouped(limits.states as u64);
         let name = format!("{name} (endless; stops at {states} states)");
-        self.ask(&name, question, Method::Every, far)
+        self.ask(&name, spec, Method::Every, limits)
     }
 }
 
@@ -397,17 +397,17 @@ fn key_of(play: &Play) -> String {
 
     // Keys predate the single list of claims, so a claim is identified by its kind and its index in
     // the JSON list for that kind.
-    let asked = play.find.as_ref().map(|find| {
-        let nth = play.program.place_in_json(find.claim);
+    let input = play.find.as_ref().map(|find| {
+        let index = play.program.place_in_json(find.claim);
         match play.program.claims[find.claim].kind {
-            ClaimKind::Never(_) => json!({ "step": nth }),
-            ClaimKind::Eventually => json!({ "eventually": nth }),
-            ClaimKind::Possible => json!({ "possible": nth }),
-            _ => Value::from(nth),
+            ClaimKind::Never(_) => json!({ "step": index }),
+            ClaimKind::Eventually => json!({ "eventually": index }),
+            ClaimKind::Possible => json!({ "possible": index }),
+            _ => Value::from(index),
         }
     });
 
-    let own = (
+    let search_input = (
         question(play, &play.program),
         is_on_a_clock(play),
         play.budget,
@@ -418,22 +418,22 @@ fn key_of(play: &Play) -> String {
         .endings
         .as_ref()
         .map(|_| (seeds, &play.opening, play.faults));
-    let asked = (
-        own,
-        (asked, play.changed.is_some()),
+    let input = (
+        search_input,
+        (input, play.changed.is_some()),
         (play.is_whole(), endings),
     );
 
-    let shown = shown_broken(play);
-    let names: Vec<&str> = shown
+    let expected_violations = shown_broken(play);
+    let names: Vec<&str> = expected_violations
         .iter()
         .map(|id| play.program.claims[*id].name.as_str())
         .collect();
     // An empty list is left out, not serialized as `[]`. Existing keys depend on that.
     if names.is_empty() {
-        key(&asked)
+        key(&input)
     } else {
-        key(&(asked, names))
+        key(&(input, names))
     }
 }
 
@@ -441,7 +441,9 @@ fn key_of(play: &Play) -> String {
 /// its protocol are timed, which means that the protocol relies on durations.
 pub(super) fn is_on_a_clock(play: &Play) -> bool {
     let searches = &play.program.searches;
-    let is_timed = searches.iter().all(|it| matches!(it.runs, Runs::Timed(_)));
+    let is_timed = searches
+        .iter()
+        .all(|search| matches!(search.runs, Runs::Timed(_)));
     play.drive == Drive::Auto && play.find.is_none() && is_timed && !searches.is_empty()
 }
 
@@ -456,31 +458,32 @@ fn written(play: &Play, run: Option<&[Move]>) -> Vec<u32> {
 
 /// Replays the runs in a cached result, and returns whether they still show what they were cached
 /// for.
-fn is_sound(play: &Play, facts: &SearchResult) -> bool {
-    let finds = play.find.as_ref().is_none_or(|find| {
+fn is_sound(play: &Play, result: &SearchResult) -> bool {
+    let is_run_valid = play.find.as_ref().is_none_or(|find| {
         let program = program(play);
         let question = question(play, &program);
 
-        let run = moves::read(question.rules, &question.start, question.drive, &facts.run);
+        let run = moves::read(question.rules, &question.start, question.drive, &result.run);
         let Some(run) = run.filter(|run| !run.is_empty()) else {
             // Only a dare may have no run: then it cannot be won, or no win was found.
-            return find.is_dare && facts.run.is_empty();
+            return find.is_dare && result.run.is_empty();
         };
         match program.claims[find.claim].kind {
             ClaimKind::Goal => holds_after(&question, find.claim, &run) == Some(true),
-            ClaimKind::Eventually => repeats(&question, &run, facts.repeats_from),
+            ClaimKind::Eventually => repeats(&question, &run, result.repeats_from),
             ClaimKind::Possible => is_stuck(&question, find.claim, &run),
             _ => goes_wrong(&question, &Violation::Claim(find.claim), &run),
         }
     });
 
-    let mut endings = facts.endings.iter();
-    finds && endings.all(|(ending, run)| endings::of(play, run).as_ref() == Some(ending))
+    let mut endings = result.endings.iter();
+    is_run_valid && endings.all(|(ending, run)| endings::of(play, run).as_ref() == Some(ending))
 }
 
 /// Returns whether a run ends in the state in which it was after `loop_start` moves.
-fn repeats(question: &Question<'_>, run: &[Move], from: Option<usize>) -> bool {
-    let Some((once, again)) = from.and_then(|from| run.split_at_checked(from)) else {
+fn repeats(spec: &Question<'_>, run: &[Move], loop_start: Option<usize>) -> bool {
+    let Some((prefix, cycle)) = loop_start.and_then(|loop_start| run.split_at_checked(loop_start))
+    else {
         return false;
     };
     let Question {
@@ -488,45 +491,44 @@ fn repeats(question: &Question<'_>, run: &[Move], from: Option<usize>) -> bool {
         start,
         drive,
         ..
-    } = question;
+    } = spec;
 
     let mut world = start.clone();
-    let mut after = |moves: &[Move]| {
+    let mut hash_after = |moves: &[Move]| {
         let is_played = moves::replay(*rules, &mut world, moves, *drive).is_ok();
         is_played.then(|| hash_of(&world, rules.program.keeps_order()))
     };
 
-    let before = after(once);
-    before.is_some() && before == after(again)
+    let before = hash_after(prefix);
+    before.is_some() && before == hash_after(cycle)
 }
 
 /// Returns whether a `possible` claim can no longer come true at the end of a run.
-fn is_stuck(question: &Question<'_>, claim: ClaimId, run: &[Move]) -> bool {
-    let mut start = question.start.clone();
-    if moves::replay(question.rules, &mut start, run, question.drive).is_err() {
+fn is_stuck(spec: &Question<'_>, claim: ClaimId, run: &[Move]) -> bool {
+    let mut start = spec.start.clone();
+    if moves::replay(spec.rules, &mut start, run, spec.drive).is_err() {
         return false;
     }
 
-    let program = with_claims(question.rules.program, |id, _| id == claim);
+    let program = with_claims(spec.rules.program, |id, _| id == claim);
 
     let rules = Rules {
         program: &program,
-        ..question.rules
+        ..spec.rules
     };
-    let question = Question {
+    let spec = Question {
         rules,
         start,
-        ..question.clone()
+        ..spec.clone()
     };
 
-    let goes_on = &mut |_, _| ControlFlow::Continue(());
-    let found = checker::search(&question, Method::Every, bounds(FIND_STATES), goes_on);
+    let never_cancel = &mut |_, _| ControlFlow::Continue(());
+    let finding = checker::search(&spec, Method::Every, bounds(FIND_STATES), never_cancel);
 
     // An empty counterexample means that the state at the end of the run is itself the dead end.
-    found
-        .broken
-        .as_ref()
-        .is_some_and(|it| it.violation == Violation::Claim(claim) && it.moves.is_empty())
+    finding.broken.as_ref().is_some_and(|counterexample| {
+        counterexample.violation == Violation::Claim(claim) && counterexample.moves.is_empty()
+    })
 }
 
 /// Returns the run that reaches the goal, or violates the claim, that the scene names in `find`.
@@ -549,26 +551,28 @@ fn asked_for<'f>(play: &Play, finding: &'f Finding) -> Option<&'f [Move]> {
 /// step violates one of them first, as may happen in a scene that leaves out lines, nothing is
 /// known about what follows, and the search is repeated without them.
 fn program(play: &Play) -> Cow<'_, Program> {
-    let asked = play.find.as_ref().map(|find| find.claim);
-    if let Some(asked) = asked
-        && play.program.claims[asked].kind != ClaimKind::Goal
+    let requested = play.find.as_ref().map(|find| find.claim);
+    if let Some(requested) = requested
+        && play.program.claims[requested].kind != ClaimKind::Goal
     {
-        return Cow::Owned(about(&play.program, asked));
+        return Cow::Owned(about(&play.program, requested));
     }
 
-    let shown = shown_broken(play);
-    if shown.is_empty() {
+    let expected_violations = shown_broken(play);
+    if expected_violations.is_empty() {
         return Cow::Borrowed(&play.program);
     }
-    Cow::Owned(with_claims(&play.program, |id, _| !shown.contains(&id)))
+    Cow::Owned(with_claims(&play.program, |id, _| {
+        !expected_violations.contains(&id)
+    }))
 }
 
 /// Returns the program without the claims whose violation might stop the search before that of
 /// `target` is found.
-fn about(program: &Program, asked: ClaimId) -> Program {
-    let kind = &program.claims[asked].kind;
+fn about(program: &Program, target: ClaimId) -> Program {
+    let kind = &program.claims[target].kind;
     with_claims(program, |id, claim| match claim.kind {
-        _ if id == asked => true,
+        _ if id == target => true,
         ClaimKind::Invariant => false,
         ClaimKind::Never(_) => *kind == ClaimKind::Invariant && claim.register.is_some(),
         _ => claim.kind != *kind,
@@ -582,15 +586,15 @@ fn shown_broken(play: &Play) -> BTreeSet<ClaimId> {
         return BTreeSet::new();
     }
 
-    let said = play.story.beats.iter().filter(|beat| beat.say.is_some());
-    let until = said.flat_map(|beat| &beat.until);
+    let narrated = play.story.beats.iter().filter(|beat| beat.say.is_some());
+    let until = narrated.flat_map(|beat| &beat.until);
     let broken = until.filter_map(|until| match until {
         Until::Holds(claim, false) => play.program.claim(&claim.name),
         _ => None,
     });
 
-    let asked = play.answers.iter().filter_map(Answer::asks_search);
-    broken.chain(asked).collect()
+    let quiz_claims = play.answers.iter().filter_map(Answer::asks_search);
+    broken.chain(quiz_claims).collect()
 }
 
 /// Returns the search bounds of a scene: those of its protocol, or none if it looks for a run.
@@ -624,7 +628,7 @@ fn bounds_of(play: &Play) -> Within {
 /// Returns the spec for searching everything that the readers of a scene can do.
 fn question<'a>(play: &'a Play, program: &'a Program) -> Question<'a> {
     let find = play.find.as_ref();
-    let found = find.map(|find| &play.program.claims[find.claim].kind);
+    let requested_kind = find.map(|find| &play.program.claims[find.claim].kind);
     Question {
         rules: Rules {
             program,
@@ -641,7 +645,7 @@ fn question<'a>(play: &'a Play, program: &'a Program) -> Question<'a> {
             isolates: play.faults.has(Fault::Isolate) || play.faults.has(Fault::Split),
         },
         within: within(play),
-        possibles: found == Some(&ClaimKind::Possible),
+        possibles: requested_kind == Some(&ClaimKind::Possible),
         reduced: true,
     }
 }

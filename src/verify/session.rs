@@ -70,24 +70,24 @@ impl Session<'_, '_> {
     pub fn ask(
         &mut self,
         name: &str,
-        question: &Question<'_>,
+        spec: &Question<'_>,
         method: Method,
-        bounds: Bounds,
+        limits: Bounds,
     ) -> Finding {
         // A random walk needs little memory, but one runs on each thread.
         let bytes = match method {
             Method::Orders(_) => WALK_BYTES_MAX,
-            _ => bounds.bytes,
+            _ => limits.bytes,
         };
-        let bounds = Bounds { bytes, ..bounds };
-        checker::search(question, method, bounds, &mut |states, transitions| {
-            let goes_on = (self.news)(News::Search {
+        let limits = Bounds { bytes, ..limits };
+        checker::search(spec, method, limits, &mut |states, transitions| {
+            let flow = (self.news)(News::Search {
                 of: name,
                 states,
                 transitions,
             });
-            self.is_over |= goes_on.is_break();
-            goes_on
+            self.is_over |= flow.is_break();
+            flow
         })
     }
 
@@ -95,17 +95,17 @@ impl Session<'_, '_> {
     pub fn conclude(
         &mut self,
         subject: &str,
-        searched: &str,
+        description: &str,
         key: &str,
-        facts: SearchResult,
-        kept: bool,
+        result: SearchResult,
+        is_cached: bool,
     ) {
-        self.kept.facts.insert(key.to_string(), facts.clone());
+        self.kept.facts.insert(key.to_string(), result.clone());
         let verdict = Verdict {
             subject: subject.to_string(),
-            searched: searched.to_string(),
-            facts,
-            kept,
+            searched: description.to_string(),
+            facts: result,
+            kept: is_cached,
         };
         self.is_over |= (self.news)(News::Verdict(&verdict)).is_break();
         self.verdicts.push(verdict);
@@ -113,9 +113,9 @@ impl Session<'_, '_> {
 }
 
 /// Describes the bounds as a suffix: `, with at most 4 clicks`. It is empty if there are none.
-pub(super) fn at_most(within: Within) -> String {
-    let clicks = within.clicks.map(|most| counted(most, "click"));
-    let messages = within
+pub(super) fn at_most(bounds: Within) -> String {
+    let clicks = bounds.clicks.map(|most| counted(most, "click"));
+    let messages = bounds
         .per_channel
         .map(|most| counted(most, "message") + " per channel");
 
@@ -127,10 +127,10 @@ pub(super) fn at_most(within: Within) -> String {
 }
 
 /// Returns the default resource limits for a search of up to `states_max` states on all cores.
-pub(super) fn bounds(states: usize) -> Bounds {
+pub(super) fn bounds(states_max: usize) -> Bounds {
     let threads = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     Bounds {
-        states,
+        states: states_max,
         bytes: BYTES_MAX,
         endless: usize::MAX,
         threads,

@@ -44,18 +44,18 @@ fn is_checked(program: &Program, plays: &[&Play], id: ClaimId) -> bool {
         DecidedBy::Nothing => true,
         DecidedBy::Futures => program.searches.iter().any(|search| {
             // A search with `duplicates` does not check `eventually` claims.
-            let may_repeat = search.duplicates && claim.kind == ClaimKind::Eventually;
-            search.runs == Runs::Every && !may_repeat
+            let is_skipped = search.duplicates && claim.kind == ClaimKind::Eventually;
+            search.runs == Runs::Every && !is_skipped
         }),
         DecidedBy::States | DecidedBy::Steps if !program.searches.is_empty() => true,
         DecidedBy::States | DecidedBy::Steps => plays.iter().any(|play| {
-            let found = play.find.as_ref().map(|find| find.claim);
+            let requested = play.find.as_ref().map(|find| find.claim);
             if is_goal(id) {
-                return found == Some(id);
+                return requested == Some(id);
             }
 
-            let is_whole = play.is_whole() && is_about(claim, &play.cluster);
-            is_whole && (found == Some(id) || found.is_none_or(is_goal))
+            let is_applicable = play.is_whole() && is_about(claim, &play.cluster);
+            is_applicable && (requested == Some(id) || requested.is_none_or(is_goal))
         }),
     }
 }

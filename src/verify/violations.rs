@@ -43,37 +43,37 @@ struct RunInWords {
 /// Returns the error for a counterexample. `search_span` points to the search or scene that found
 /// it, and `is_shortest` says whether no shorter one exists.
 pub fn broken(
-    question: &Question<'_>,
-    broken: &Counterexample,
-    by: &Place,
+    spec: &Question<'_>,
+    counterexample: &Counterexample,
+    search_span: &Place,
     is_shortest: bool,
 ) -> Diagnostic {
     let Counterexample {
         violation,
         moves,
         events,
-        endless,
-    } = broken;
+        endless: lasso,
+    } = counterexample;
     // Only timed runs have events.
     let run = if events.is_empty() {
-        of_moves(question, moves, is_shortest)
+        of_moves(spec, moves, is_shortest)
     } else {
-        of_events(question, events)
+        of_events(spec, events)
     };
 
-    let mut mistake = match (violation, endless) {
-        (Violation::Claim(claim), Some(endless)) => {
-            let mut mistake = never_happens(question.rules, *claim, endless, by, &run);
-            if endless.repeats_from < moves.len() {
+    let mut mistake = match (violation, lasso) {
+        (Violation::Claim(claim), Some(lasso)) => {
+            let mut mistake = never_happens(spec.rules, *claim, lasso, search_span, &run);
+            if lasso.repeats_from < moves.len() {
                 let help = mistake.help.get_or_insert_default();
-                help.text.push_str(&what_holds(question, *claim));
+                help.text.push_str(&what_holds(spec, *claim));
             }
             mistake
         }
-        _ => mistake(question.rules, violation, by, &run),
+        _ => mistake(spec.rules, violation, search_span, &run),
     };
 
-    if waits(question.rules.program) && !moves.is_empty() {
+    if waits(spec.rules.program) && !moves.is_empty() {
         let help = mistake.help.get_or_insert_default();
         help.text.push_str(
             "\nIn this search, an action can happen at any time, no matter what its `after` \
@@ -84,11 +84,11 @@ pub fn broken(
 }
 
 /// Describes a run that consists of the checker's moves.
-fn of_moves(question: &Question<'_>, moves: &[Move], is_shortest: bool) -> RunInWords {
-    let (sentences, end) = sentences(question.rules, &question.start, moves, question.drive);
+fn of_moves(spec: &Question<'_>, moves: &[Move], is_shortest: bool) -> RunInWords {
+    let (sentences, end) = sentences(spec.rules, &spec.start, moves, spec.drive);
     let count = moves.len();
     let steps = if count == 1 { "step" } else { "steps" };
-    let how = if moves.is_empty() {
+    let heading = if moves.is_empty() {
         "at the very start, before anything happens".to_string()
     } else if is_shortest {
         format!("the shortest run that breaks it has {count} {steps}:")
@@ -99,12 +99,12 @@ fn of_moves(question: &Question<'_>, moves: &[Move], is_shortest: bool) -> RunIn
         )
     };
 
-    let crashed = moves.iter().filter_map(|one| match one {
+    let crashed = moves.iter().filter_map(|next_move| match next_move {
         Move::Crash(actor) | Move::CrashAndRestart(actor) => Some(*actor),
         _ => None,
     });
     RunInWords {
-        how,
+        how: heading,
         sentences,
         end,
         crashed: crashed.collect(),
@@ -112,18 +112,18 @@ fn of_moves(question: &Question<'_>, moves: &[Move], is_shortest: bool) -> RunIn
 }
 
 /// Describes a timed run, with the time of each event.
-fn of_events(question: &Question<'_>, events: &[Event]) -> RunInWords {
-    let rules = question.rules;
-    let mut end = question.start.clone();
+fn of_events(spec: &Question<'_>, events: &[Event]) -> RunInWords {
+    let rules = spec.rules;
+    let mut end = spec.start.clone();
     let mut sentences = Vec::new();
 
     for Event { at, step, happened } in events {
-        let said = if happened.said.is_empty() {
+        let sentence = if happened.said.is_empty() {
             event_in_words(rules, *step, happened)
         } else {
             happened.said.clone()
         };
-        sentences.push(format!("{at} ms: {said}"));
+        sentences.push(format!("{at} ms: {sentence}"));
         end.apply(rules, *step).expect("it was taken before");
     }
 
@@ -140,7 +140,7 @@ fn of_events(question: &Question<'_>, events: &[Event]) -> RunInWords {
 }
 
 /// Describes an event for which no rule has a sentence.
-fn event_in_words(rules: Rules<'_>, step: Step, happened: &Happened) -> String {
+fn event_in_words(rules: Rules<'_>, step: Step, outcome: &Happened) -> String {
     let who = |actor| name(rules, actor);
     match step {
         Step::Actor(Fault::Kill, actor) => format!("{} crashes.", who(actor)),
@@ -148,12 +148,7 @@ fn event_in_words(rules: Rules<'_>, step: Step, happened: &Happened) -> String {
         Step::Actor(Fault::Isolate, actor) => format!("{} is isolated.", who(actor)),
         Step::Actor(Fault::Heal, actor) => format!("{} is no longer isolated.", who(actor)),
         Step::Message(Fault::Drop, _) => "A message gets lost.".to_string(),
-        _ => acts(
-            rules,
-            happened.actor,
-            happened.rule,
-            happened.chosen.as_ref(),
-        ),
+        _ => acts(rules, outcome.actor, outcome.rule, outcome.chosen.as_ref()),
     }
 }
 
@@ -165,11 +160,11 @@ fn never_happens(
         members,
         repeats_from,
     }: &Endless,
-    by: &Place,
+    search_span: &Place,
     RunInWords { sentences, end, .. }: &RunInWords,
 ) -> Diagnostic {
     let claim = &rules.program.claims[claim];
-    let from = *repeats_from;
+    let loop_start = *repeats_from;
     let what = if claim.lasts {
         "hold for good"
     } else {
@@ -184,16 +179,16 @@ fn never_happens(
         message.push_str(&format!(" for {}", members.collect::<Vec<_>>().join(", ")));
     }
 
-    let how = match (from < sentences.len(), sentences.is_empty()) {
+    let heading = match (loop_start < sentences.len(), sentences.is_empty()) {
         (true, _) => "this run never gets there:",
         (false, true) => "nothing has to happen at the start",
         (false, false) => "nothing more has to happen after this run:",
     };
-    let mut help = format!("{how}{}", listed(sentences, Some(from)));
+    let mut help = format!("{heading}{}", listed(sentences, Some(loop_start)));
 
-    let said = verdict::said_for(rules, claim, end, members.clone());
-    if !said.is_empty() {
-        help.push_str(&format!("\nThen: {said}"));
+    let explanation = verdict::said_for(rules, claim, end, members.clone());
+    if !explanation.is_empty() {
+        help.push_str(&format!("\nThen: {explanation}"));
     } else if !sentences.is_empty() {
         help.push_str("\nThen");
     }
@@ -201,7 +196,7 @@ fn never_happens(
 
     // If the run ends instead of looping, explain why the steps that are still enabled do not
     // count.
-    if from == sentences.len() {
+    if loop_start == sentences.len() {
         let mut flying = end.flying.iter();
         if flying.any(|envelope| could_be_handled(rules, end, envelope)) {
             help.push_str("\nThe messages in transit get lost");
@@ -217,7 +212,7 @@ fn never_happens(
     }
 
     Diagnostic::mistake(claim.place.clone(), message)
-        .also(by.clone(), "found here")
+        .also(search_span.clone(), "found here")
         .help(help)
 }
 
@@ -236,11 +231,11 @@ fn could_act(rules: Rules<'_>, world: &World, actor: ActorId) -> bool {
 /// Suggests a fix for an `eventually` claim that is postponed forever: making actions fair, or
 /// weakening the claim to `possible`. Suggests only what a small search confirms; otherwise returns
 /// an empty string.
-fn what_holds(question: &Question<'_>, claim: ClaimId) -> String {
-    let name = &question.rules.program.claims[claim].name;
-    let only = with_claims(question.rules.program, |id, _| id == claim);
+fn what_holds(spec: &Question<'_>, claim: ClaimId) -> String {
+    let name = &spec.rules.program.claims[claim].name;
+    let single_claim = with_claims(spec.rules.program, |id, _| id == claim);
 
-    let mut fair = only.clone();
+    let mut fair = single_claim.clone();
     for rule in fair.roles.iter_mut().flat_map(|role| &mut role.rules) {
         if let Trigger::Action {
             by_hand, fairly, ..
@@ -250,17 +245,17 @@ fn what_holds(question: &Question<'_>, claim: ClaimId) -> String {
         }
     }
 
-    if holds(question, &fair, Method::Fair { fair_losses: false }) {
+    if holds(spec, &fair, Method::Fair { fair_losses: false }) {
         return "\nIt happens if chance is fair: write `fairly` at the end of the line of an action \
                 that is put off"
             .to_string();
     }
 
-    let mut possible = only;
+    let mut possible = single_claim;
     let claimed = &mut possible.claims[claim.0];
     claimed.kind = ClaimKind::Possible;
 
-    if !claimed.lasts && claimed.condition.depth == 0 && holds(question, &possible, Method::Every) {
+    if !claimed.lasts && claimed.condition.depth == 0 && holds(spec, &possible, Method::Every) {
         return format!(
             "\nNothing forces it to happen, but it always can. If that is enough, write `possible \
              {name}` instead of `eventually {name}`"
@@ -271,18 +266,18 @@ fn what_holds(question: &Question<'_>, claim: ClaimId) -> String {
 }
 
 /// Returns whether a small search proves all claims of `program`.
-fn holds(question: &Question<'_>, program: &Program, method: Method) -> bool {
-    let question = Question {
+fn holds(spec: &Question<'_>, program: &Program, method: Method) -> bool {
+    let spec = Question {
         rules: Rules {
             program,
-            ..question.rules
+            ..spec.rules
         },
         possibles: true,
-        ..question.clone()
+        ..spec.clone()
     };
-    let goes_on = &mut |_, _| ControlFlow::Continue(());
-    let found = checker::search(&question, method, bounds(INSTEAD_STATES), goes_on);
-    found.broken.is_none() && found.complete && found.undecided.is_empty()
+    let never_cancel = &mut |_, _| ControlFlow::Continue(());
+    let finding = checker::search(&spec, method, bounds(INSTEAD_STATES), never_cancel);
+    finding.broken.is_none() && finding.complete && finding.undecided.is_empty()
 }
 
 /// The end of the sentence about a lost message, by which such steps are recognized later.
@@ -299,20 +294,20 @@ fn waits(program: &Program) -> bool {
 fn mistake(
     rules: Rules<'_>,
     violation: &Violation,
-    by: &Place,
+    search_span: &Place,
     RunInWords {
-        how,
+        how: heading,
         sentences,
         end,
         crashed,
     }: &RunInWords,
 ) -> Diagnostic {
     let program = rules.program;
-    let mut help = format!("{how}{}", listed(sentences, None));
+    let mut help = format!("{heading}{}", listed(sentences, None));
 
     let (place, message) = match violation {
         Violation::Error(error) if error.range.is_empty() => {
-            return Diagnostic::mistake(by.clone(), error.message.clone())
+            return Diagnostic::mistake(search_span.clone(), error.message.clone())
                 .help("search a smaller cast, or lower a limit");
         }
         Violation::Error(error) => (
@@ -348,21 +343,21 @@ fn mistake(
     help.push_str(&why(program, |role| crashed.contains(&&role.name)));
 
     Diagnostic::mistake(place, message)
-        .also(by.clone(), "found here")
+        .also(search_span.clone(), "found here")
         .help(help)
 }
 
 /// Returns the claim's own sentence and the final values that violate it. It is empty for a claim
 /// about a single register, whose change is visible in the run itself.
 fn why_broken(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
-    let how = match claim.kind {
+    let intro = match claim.kind {
         _ if claim.register.is_some() => return String::new(),
         _ if !claim.say.is_empty() => {
-            let said = match claim.kind.decided_by() {
+            let sentence = match claim.kind.decided_by() {
                 DecidedBy::Futures => verdict::said_for(rules, claim, end, Vec::new()),
                 _ => verdict::said(rules, claim, end),
             };
-            format!("\nThen: {said}")
+            format!("\nThen: {sentence}")
         }
         ClaimKind::Possible if rules.program.loses_nothing => {
             "\nNothing leads there from".to_string()
@@ -372,7 +367,7 @@ fn why_broken(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
         }
         _ => "\nThen".to_string(),
     };
-    how + &values(rules, claim, end)
+    intro + &values(rules, claim, end)
 }
 
 /// Formats the steps of a run as a numbered list, and marks where its loop begins.
@@ -384,11 +379,11 @@ fn listed(sentences: &[String], repeats_from: Option<usize>) -> String {
         text.push_str(&format!("\n     … after {skipped} other steps:"));
     }
 
-    for (at, sentence) in sentences.iter().enumerate().skip(skipped) {
-        if repeats_from == Some(at) {
+    for (index, sentence) in sentences.iter().enumerate().skip(skipped) {
+        if repeats_from == Some(index) {
             text.push_str("\n     From here on, these steps repeat forever:");
         }
-        text.push_str(&format!("\n{:>3}. {sentence}", at + 1));
+        text.push_str(&format!("\n{:>3}. {sentence}", index + 1));
     }
 
     text
@@ -424,20 +419,20 @@ fn values(rules: Rules<'_>, claim: &Claim, end: &World) -> String {
 
 /// Returns a warning if a search stopped before it had visited every state, unless it reached the
 /// `states` limit of its own line.
-pub fn incomplete(program: &Program, facts: &SearchResult, search: &Search) -> Option<Diagnostic> {
-    let most = search.states;
-    let is_as_asked = most.is_some_and(|most| facts.states >= most.into());
-    if facts.complete || is_as_asked || facts.unbounded.is_some() {
+pub fn incomplete(program: &Program, result: &SearchResult, search: &Search) -> Option<Diagnostic> {
+    let states_max = search.states;
+    let reached_own_limit = states_max.is_some_and(|states_max| result.states >= states_max.into());
+    if result.complete || reached_own_limit || result.unbounded.is_some() {
         return None;
     }
 
-    let (states, depth) = (facts.states, facts.depth);
+    let (states, depth) = (result.states, result.depth);
     let message = format!("incomplete: {states} states, including all up to depth {depth}");
     let mut help = String::from(
         "search a smaller cast, lower a limit, or say where to stop: `states 1000000`",
     );
 
-    for (values, what) in &facts.largest {
+    for (values, what) in &result.largest {
         help.push_str(&format!("\n{values:>6} values: {what}"));
     }
 
@@ -446,15 +441,15 @@ pub fn incomplete(program: &Program, facts: &SearchResult, search: &Search) -> O
 }
 
 /// Returns a warning if the state space is infinite, pointing to the rule that causes the growth.
-pub fn never_ends(program: &Program, facts: &SearchResult, by: &Place) -> Option<Diagnostic> {
+pub fn never_ends(program: &Program, result: &SearchResult, by: &Place) -> Option<Diagnostic> {
     let Unbounded {
         what,
         by: (role, rule),
         clicks,
         ..
-    } = facts.unbounded.as_ref()?;
+    } = result.unbounded.as_ref()?;
 
-    let (what, effect, remedy) = match what {
+    let (what, effect, hint) = match what {
         Grows::Register(role, register) => {
             let role = &program.roles[*role];
             let name = &role.registers[*register].name;
@@ -466,40 +461,40 @@ pub fn never_ends(program: &Program, facts: &SearchResult, by: &Place) -> Option
         }
         Grows::Messages(message) => {
             let name = &program.messages[*message];
-            let remedy = "say how many a channel holds, `3 messages per channel`, or give that \
+            let hint = "say how many a channel holds, `3 messages per channel`, or give that \
                           rule a guard";
             (
                 format!("more and more `{name}` messages are under way"),
                 "this rule sends them again and again",
-                remedy.to_string(),
+                hint.to_string(),
             )
         }
     };
 
     let help = if *clicks {
-        format!("say how often somebody may click: `clicks 4`; or {remedy}")
+        format!("say how often somebody may click: `clicks 4`; or {hint}")
     } else {
-        remedy
+        hint
     };
 
-    let (states, depth) = (facts.states, facts.depth);
-    let seen = format!("{states} states, including all up to depth {depth}");
+    let (states, depth) = (result.states, result.depth);
+    let progress = format!("{states} states, including all up to depth {depth}");
     let range = program.roles[*role].rules[*rule].range.clone();
     let warning = Diagnostic::warning(by.clone(), format!("this search would never end: {what}"))
         .also(program.source.place(range), effect);
 
-    Some(warning.help(format!("{help}\nit has seen {seen}")))
+    Some(warning.help(format!("{help}\nit has seen {progress}")))
 }
 
 /// Returns a warning for each `possible` or `eventually` claim that a search could not decide.
-pub fn undecided(program: &Program, facts: &SearchResult, by: &Place) -> Vec<Diagnostic> {
+pub fn undecided(program: &Program, result: &SearchResult, search_span: &Place) -> Vec<Diagnostic> {
     let claims = program.numbered_claims();
-    let unknown = claims.filter(|(_, it)| facts.undecided.contains(&it.name));
+    let unknown = claims.filter(|(_, candidate)| result.undecided.contains(&candidate.name));
     unknown
         .map(|(id, claim)| {
             let message = format!("the search could not tell whether {}", claimed(program, id));
             Diagnostic::warning(claim.place.clone(), message)
-                .also(by.clone(), "this search has too many states")
+                .also(search_span.clone(), "this search has too many states")
                 .help("search a smaller cast, or lower a limit")
         })
         .collect()
@@ -519,17 +514,17 @@ pub fn claimed(program: &Program, id: ClaimId) -> String {
 /// replayed.
 pub(super) fn sentences(
     rules: Rules<'_>,
-    opening: &World,
+    start: &World,
     moves: &[Move],
     drive: Drive,
 ) -> (Vec<String>, World) {
-    let mut world = opening.clone();
-    let mut all = Vec::new();
+    let mut world = start.clone();
+    let mut texts = Vec::new();
 
-    for one in moves {
+    for next_move in moves {
         let before = world.clone();
-        let Ok(steps) = replay(rules, &mut world, std::slice::from_ref(one), drive) else {
-            all.push(plain(rules, one));
+        let Ok(steps) = replay(rules, &mut world, std::slice::from_ref(next_move), drive) else {
+            texts.push(plain(rules, next_move));
             break;
         };
 
@@ -555,21 +550,21 @@ pub(super) fn sentences(
             }
         }
 
-        if let (Move::CrashAndRestart(actor), false) = (one, said.is_empty()) {
+        if let (Move::CrashAndRestart(actor), false) = (next_move, said.is_empty()) {
             said.insert(0, format!("{} crashes.", name(rules, *actor)));
         }
-        all.push(if said.is_empty() {
-            plain(rules, one)
+        texts.push(if said.is_empty() {
+            plain(rules, next_move)
         } else {
             said.join(" ")
         });
     }
-    (all, world)
+    (texts, world)
 }
 
 /// Describes a move for which no rule has a sentence.
-fn plain(rules: Rules<'_>, one: &Move) -> String {
-    match one {
+fn plain(rules: Rules<'_>, checker_move: &Move) -> String {
+    match checker_move {
         Move::Receive {
             from, to, message, ..
         }
@@ -585,7 +580,7 @@ fn plain(rules: Rules<'_>, one: &Move) -> String {
             let message = format!("{}({carried})", rules.program.messages[message.name]);
             let (from, to) = (name(rules, *from), name(rules, *to));
 
-            match one {
+            match checker_move {
                 Move::Lose { .. } => format!("{message} from {from} to {to} {LOST}"),
                 _ => format!("{to} gets {message} from {from}."),
             }
@@ -609,12 +604,12 @@ fn acts(rules: Rules<'_>, actor: ActorId, rule: Option<usize>, chosen: Option<&V
         .map(str::to_string);
     let chosen = chosen.map(|value| show::parameter(rules.program, rules.cluster, value));
 
-    let mut what: Vec<String> = action.into_iter().chain(chosen).collect();
-    if !what.is_empty() {
-        what.insert(0, ":".to_string());
+    let mut suffix: Vec<String> = action.into_iter().chain(chosen).collect();
+    if !suffix.is_empty() {
+        suffix.insert(0, ":".to_string());
     }
-    let what = what.join(" ");
-    format!("{} acts{what}.", name(rules, actor))
+    let suffix = suffix.join(" ");
+    format!("{} acts{suffix}.", name(rules, actor))
 }
 
 fn name(rules: Rules<'_>, actor: ActorId) -> String {

@@ -97,15 +97,15 @@ fn site(synod: &Path, root: &Path) -> Build {
 
 /// Writes a hugo site with the same texts, and returns the command that builds it. Returns `None`
 /// if hugo is not installed.
-fn hugo(site: &Path, slides: u32) -> Option<Build> {
+fn hugo(site_dir: &Path, slides: u32) -> Option<Build> {
     let hugo = hugo_program()?;
-    let pages = site.join("content/slides");
+    let pages = site_dir.join("content/slides");
     fs::create_dir_all(&pages).expect("it is new");
-    fs::create_dir_all(site.join("layouts")).expect("it is new");
+    fs::create_dir_all(site_dir.join("layouts")).expect("it is new");
     let settings =
         "title = \"A deck\"\ndisableKinds = [\"taxonomy\", \"term\", \"rss\", \"sitemap\"]\n";
-    fs::write(site.join("hugo.toml"), settings).expect("it can be written");
-    fs::write(site.join("layouts/all.html"), LAYOUT).expect("it can be written");
+    fs::write(site_dir.join("hugo.toml"), settings).expect("it can be written");
+    fs::write(site_dir.join("layouts/all.html"), LAYOUT).expect("it can be written");
     for slide in 0..slides {
         let text = format!(
             "---\ntitle: Slide {slide}\nweight: {}\n---\n{CAPTION}\n",
@@ -113,9 +113,9 @@ fn hugo(site: &Path, slides: u32) -> Option<Build> {
         );
         fs::write(pages.join(format!("{slide}.md")), text).expect("it can be written");
     }
-    let site = site.display().to_string();
+    let site_dir = site_dir.display().to_string();
     Some(
-        [&hugo, "--quiet", "--source", &site, "--destination"]
+        [&hugo, "--quiet", "--source", &site_dir, "--destination"]
             .map(String::from)
             .into(),
     )
@@ -125,20 +125,20 @@ fn hugo(site: &Path, slides: u32) -> Option<Build> {
 /// startup time of Python must not count as hugo's.
 fn hugo_program() -> Option<String> {
     let output = Command::new("hugo").arg("version").output().ok()?;
-    let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-    let said = anstream::adapter::strip_str(&said).to_string();
+    let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    let text = anstream::adapter::strip_str(&text).to_string();
 
-    let path = said
+    let path = text
         .lines()
         .find_map(|line| line.split_once("-distributions at "));
     Some(path.map_or("hugo", |(_, path)| path).to_string())
 }
 
 /// Runs both builds alternately, and prints a row of the table.
-fn compare(name: &str, build: &Build, other: Option<&Build>, turns: usize) {
+fn compare(name: &str, command: &Build, other: Option<&Build>, n_rounds: usize) {
     let (mut times, mut others, mut ratios) = (Vec::new(), Vec::new(), Vec::new());
-    for _ in 0..turns {
-        let time = processor_time(build).expect("our decks can be built");
+    for _ in 0..n_rounds {
+        let time = processor_time(command).expect("our decks can be built");
         times.push(time);
         // An older program may not know what a lesson uses.
         if let Some(other) = other.and_then(processor_time) {
@@ -154,19 +154,19 @@ fn compare(name: &str, build: &Build, other: Option<&Build>, turns: usize) {
     println!("{name:<26}{time:>10}{other:>10}{ratio:>8}");
 }
 
-fn median(mut all: Vec<f64>) -> Option<f64> {
-    all.sort_by(f64::total_cmp);
-    all.get(all.len() / 2).copied()
+fn median(mut values: Vec<f64>) -> Option<f64> {
+    values.sort_by(f64::total_cmp);
+    values.get(values.len() / 2).copied()
 }
 
 /// Builds once into an empty folder, and returns user plus system time in seconds. Returns `None`
 /// if the build fails.
-fn processor_time(build: &Build) -> Option<f64> {
+fn processor_time(command: &Build) -> Option<f64> {
     let out = TempDir::new().expect("a folder can be made");
     // `times` reports the processor time of child processes. Other shells only count hundredths.
     let mut shell = Command::new("bash");
     shell.env("LC_ALL", "C");
-    shell.args(["-c", "\"$0\" \"$@\" && times"]).args(build);
+    shell.args(["-c", "\"$0\" \"$@\" && times"]).args(command);
     // Run outside the project, whose templates an older binary might not understand.
     let output = shell
         .arg(out.path().join("dist"))
@@ -189,12 +189,12 @@ fn processor_time(build: &Build) -> Option<f64> {
     Some(times.split_whitespace().map(seconds).sum())
 }
 
-fn write_deck(content: &Path, slides: u32) {
+fn write_deck(content_dir: &Path, n_slides: u32) {
     let mut table = HEADER.to_string();
-    for state in 0..slides {
+    for state in 0..n_slides {
         let _ = writeln!(table, "{state}\tSlide {state}\t{CAPTION}\t1\t1\t1\t0");
     }
-    fs::create_dir_all(content).expect("it is new");
-    fs::write(content.join("deck.toml"), "title = \"A deck\"\n").expect("it can be written");
-    fs::write(content.join("slides.tsv"), table).expect("it can be written");
+    fs::create_dir_all(content_dir).expect("it is new");
+    fs::write(content_dir.join("deck.toml"), "title = \"A deck\"\n").expect("it can be written");
+    fs::write(content_dir.join("slides.tsv"), table).expect("it can be written");
 }

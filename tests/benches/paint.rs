@@ -43,13 +43,16 @@ async fn scripted_ms(browser: &Browser) -> f64 {
 
 /// Loads a page. Returns the time of its first paint, and how long its scripts ran until it was
 /// ready.
-async fn load(browser: &Browser, address: &str, rate: u32) -> (f64, f64) {
+async fn load(browser: &Browser, url: &str, cpu_slowdown: u32) -> (f64, f64) {
     browser.open("about:blank").await;
     browser
-        .tell_page("Emulation.setCPUThrottlingRate", json!({ "rate": rate }))
+        .tell_page(
+            "Emulation.setCPUThrottlingRate",
+            json!({ "rate": cpu_slowdown }),
+        )
         .await;
     browser.tell_page("Performance.enable", json!({})).await;
-    browser.open(address).await;
+    browser.open(url).await;
     let is_there = format!("document.readyState === 'complete' && ({PAINTED}) !== null");
     browser.wait_for(&is_there).await;
     let painted = browser.ask(PAINTED).await;
@@ -59,17 +62,17 @@ async fn load(browser: &Browser, address: &str, rate: u32) -> (f64, f64) {
     )
 }
 
-fn without_scripts(page: &str) -> String {
-    let mut parts = page.split("<script");
+fn without_scripts(html: &str) -> String {
+    let mut parts = html.split("<script");
     let first = parts.next().unwrap_or_default().to_string();
     parts.fold(first, |still, part| {
         still + part.split_once("</script>").map_or("", |(_, after)| after)
     })
 }
 
-fn middle(mut all: Vec<f64>) -> f64 {
-    all.sort_by(f64::total_cmp);
-    all[all.len() / 2]
+fn middle(mut values: Vec<f64>) -> f64 {
+    values.sort_by(f64::total_cmp);
+    values[values.len() / 2]
 }
 
 fn main() {
@@ -98,8 +101,8 @@ fn main() {
         );
         for rate in [1, 4] {
             // The bare page comes first, and sets both baselines.
-            let mut beside = None;
-            let mut nothing = None;
+            let mut bare_paint_ms = None;
+            let mut bare_script_ms = None;
             for (name, address) in &pages {
                 let mut loads = Vec::new();
                 for _ in 0..LOADS {
@@ -107,14 +110,14 @@ fn main() {
                 }
                 let painted = middle(loads.iter().map(|(painted, _)| *painted).collect());
                 let scripted = middle(loads.iter().map(|(_, scripted)| *scripted).collect());
-                let bare = *beside.get_or_insert(painted);
+                let bare = *bare_paint_ms.get_or_insert(painted);
                 // The time of the scripts that the driver itself runs in every page.
-                let driven = *nothing.get_or_insert(scripted);
+                let driver_ms = *bare_script_ms.get_or_insert(scripted);
                 println!(
                     "{name:<24} {:>7} {painted:>12.1} {:>7.2} {:>12.1}",
                     format!("{rate}×"),
                     painted / bare,
-                    (scripted - driven).max(0.0)
+                    (scripted - driver_ms).max(0.0)
                 );
             }
         }

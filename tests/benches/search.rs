@@ -150,14 +150,14 @@ fn part(theirs: Measured, ours: Measured) -> String {
     )
 }
 
-fn line(name: &str, threads: usize, it: Measured, ratio: &str) {
+fn line(name: &str, threads: usize, measurement: Measured, ratio: &str) {
     println!(
         "{name:<12} {threads:>7} {:>10} {:>12} {:>9.2} {:>11.0} {:>14.0} {ratio:>12}",
-        it.states,
-        it.transitions,
-        it.seconds,
-        it.states as f64 / it.seconds,
-        it.transitions_a_second(),
+        measurement.states,
+        measurement.transitions,
+        measurement.seconds,
+        measurement.states as f64 / measurement.seconds,
+        measurement.transitions_a_second(),
     );
 }
 
@@ -202,7 +202,7 @@ fn measure(program: &Program, cast: Cast, threads: usize, reduced: bool) -> (Fin
         program,
         cluster: &cluster,
     };
-    let question = Question {
+    let spec = Question {
         rules,
         start: World::first(rules).expect("it has first values"),
         drive: Drive::Step,
@@ -224,7 +224,7 @@ fn measure(program: &Program, cast: Cast, threads: usize, reduced: bool) -> (Fin
         threads,
     };
     let started = Instant::now();
-    let report = breadth::search(&question, bounds, &mut |_, _| ControlFlow::Continue(()));
+    let report = breadth::search(&spec, bounds, &mut |_, _| ControlFlow::Continue(()));
     let seconds = started.elapsed().as_secs_f64();
     assert!(report.complete && report.broken.is_none(), "{cast:?}");
     (report, seconds)

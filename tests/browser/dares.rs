@@ -11,9 +11,9 @@ const MOVES: &str = "document.querySelector('.dare p').textContent.trim()";
 const STATUS: &str = "document.querySelector('[role=status]').textContent";
 
 /// Returns a script that clicks on a message of this customer, which delivers it.
-fn deliver(customer: &str, nth: usize) -> String {
+fn deliver(customer: &str, index: usize) -> String {
     format!(
-        "(document.querySelectorAll('[data-message][data-from=\"{customer}\"]')[{nth}]\
+        "(document.querySelectorAll('[data-message][data-from=\"{customer}\"]')[{index}]\
          .dispatchEvent(new MouseEvent('click', {{ bubbles: true }})), true)"
     )
 }

@@ -49,27 +49,31 @@ const LISTENER: &str = "{ const write = (text) => \
     console.error = (...words) => write(words.join(' ')); }";
 
 /// Returns the output folder of the shipped deck, which is built once for all tests.
-pub fn shipped(is_listening: bool) -> &'static Path {
+pub fn shipped(with_error_listener: bool) -> &'static Path {
     static FOLDERS: [OnceLock<PathBuf>; 2] = [OnceLock::new(), OnceLock::new()];
-    FOLDERS[usize::from(is_listening)].get_or_init(|| {
-        let name = if is_listening { "listening" } else { "shipped" };
-        heard_deck(&root().join("content"), name, is_listening)
+    FOLDERS[usize::from(with_error_listener)].get_or_init(|| {
+        let name = if with_error_listener {
+            "listening"
+        } else {
+            "shipped"
+        };
+        heard_deck(&root().join("content"), name, with_error_listener)
     })
 }
 
 /// Like `shipped_output_dir`, except that slides 22 and 23 play Paxos with many actors and have no
 /// story.
-pub fn large(is_listening: bool) -> &'static Path {
+pub fn large(with_error_listener: bool) -> &'static Path {
     static FOLDERS: [OnceLock<PathBuf>; 2] = [OnceLock::new(), OnceLock::new()];
-    FOLDERS[usize::from(is_listening)].get_or_init(|| {
-        let name = if is_listening {
+    FOLDERS[usize::from(with_error_listener)].get_or_init(|| {
+        let name = if with_error_listener {
             "listening-large"
         } else {
             "large"
         };
         let content = copied(name);
         fs::write(content.join("scenes.toml"), LARGE).expect("target can be written");
-        heard_deck(&content, name, is_listening)
+        heard_deck(&content, name, with_error_listener)
     })
 }
 
@@ -90,12 +94,22 @@ pub fn lessons() -> Vec<(String, PathBuf)> {
 }
 
 /// Returns the output folder of a lesson, which is built once for all tests.
-pub fn lesson(name: &str, is_listening: bool) -> PathBuf {
+pub fn lesson(name: &str, with_error_listener: bool) -> PathBuf {
     static FOLDERS: Mutex<BTreeMap<String, PathBuf>> = Mutex::new(BTreeMap::new());
-    let folder = if is_listening { "listening" } else { "lessons" };
+    let folder = if with_error_listener {
+        "listening"
+    } else {
+        "lessons"
+    };
     let built = format!("{folder}-{name}");
     let mut folders = FOLDERS.lock().expect("every lesson can be built");
-    let build = || heard_deck(&root().join("lessons").join(name), &built, is_listening);
+    let build = || {
+        heard_deck(
+            &root().join("lessons").join(name),
+            &built,
+            with_error_listener,
+        )
+    };
     folders.entry(built.clone()).or_insert_with(build).clone()
 }
 
@@ -117,15 +131,15 @@ pub fn site() -> PathBuf {
     out
 }
 
-fn heard_deck(content: &Path, name: &str, is_listening: bool) -> PathBuf {
+fn heard_deck(content: &Path, name: &str, with_error_listener: bool) -> PathBuf {
     let folder = root().join("target/browser-tests").join(name);
     let dist = folder.join("dist");
     // The pages of an earlier run have the listener, so Synod would see them as edited.
-    if is_listening && dist.exists() {
+    if with_error_listener && dist.exists() {
         fs::remove_dir_all(&dist).expect("target can be written");
     }
     build(content, &folder.join("templates"), &dist, &[]);
-    if is_listening {
+    if with_error_listener {
         for entry in fs::read_dir(&dist).expect("it was built") {
             let path = entry.expect("it was built").path();
             if path
@@ -142,14 +156,14 @@ fn heard_deck(content: &Path, name: &str, is_listening: bool) -> PathBuf {
 
 /// Adds the error listener to a page, and allows it in the content security policy. Does the same
 /// for pages that are embedded as JSON.
-pub fn listening(page: &str) -> String {
+pub fn listening(html: &str) -> String {
     let allowed = format!("script-src {} ", policy::source(LISTENER));
-    let heard = format!("\n<script>{LISTENER}</script><style>");
-    let held = embed::json(&json!(heard));
-    page.replace("script-src 'none'", "script-src ")
+    let with_script = format!("\n<script>{LISTENER}</script><style>");
+    let as_json = embed::json(&json!(with_script));
+    html.replace("script-src 'none'", "script-src ")
         .replace("script-src ", &allowed)
-        .replace("\n<style>", &heard)
-        .replace("\\n\\u003cstyle>", held.trim_matches('"'))
+        .replace("\n<style>", &with_script)
+        .replace("\\n\\u003cstyle>", as_json.trim_matches('"'))
 }
 
 /// Runs `synod zip` on the shipped deck, and opens the archive that it writes into `folder`.

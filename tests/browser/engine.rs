@@ -98,15 +98,11 @@ pub fn run(engine: &'static Engine, scripts: Scripts, scenario: &impl AsyncFn(&m
     let session = idle(engine, scripts);
     let mut session = session.unwrap_or_else(|| Session::start(engine, scripts));
     let browser = &mut session.browser;
-    let complaints = session.runtime.block_on(async {
+    let errors = session.runtime.block_on(async {
         scenario(browser).await;
         browser.complaints().await
     });
-    assert!(
-        complaints.is_empty(),
-        "{} complains: {complaints:#?}",
-        engine.name
-    );
+    assert!(errors.is_empty(), "{} complains: {errors:#?}", engine.name);
     match session.runtime.block_on(browser.clear()) {
         Ok(()) => IDLE.lock().expect("nothing panics here").push(session),
         Err(error) => println!("{} is not used again: {error}", engine.name),
@@ -248,34 +244,34 @@ impl Browser {
     }
 
     /// Opens a page and waits until it has loaded, because drivers sometimes return earlier.
-    pub async fn open(&self, address: &str) {
+    pub async fn open(&self, url: &str) {
         self.client
-            .goto(address)
+            .goto(url)
             .await
-            .unwrap_or_else(|error| panic!("{address}: {error}"));
+            .unwrap_or_else(|error| panic!("{url}: {error}"));
         self.wait_for("document.readyState === 'complete'").await;
     }
 
     /// Evaluates a JavaScript expression and returns its value. The page's content security policy
     /// does not apply to it.
     pub async fn ask(&self, script: &str) -> Value {
-        let asked = self
+        let result = self
             .client
             .execute(&format!("return {script};"), Vec::new())
             .await;
-        asked.unwrap_or_else(|error| panic!("{script}: {error}"))
+        result.unwrap_or_else(|error| panic!("{script}: {error}"))
     }
 
     /// Polls until a JavaScript expression is true.
-    pub async fn wait_for(&self, script: &str) {
+    pub async fn wait_for(&self, condition: &str) {
         let start = Instant::now();
         loop {
             // During a change of page, a script may fail because there is no page to run it in.
-            let asked = self
+            let result = self
                 .client
-                .execute(&format!("return {script};"), Vec::new())
+                .execute(&format!("return {condition};"), Vec::new())
                 .await;
-            if asked
+            if result
                 .as_ref()
                 .is_ok_and(|answer| *answer == Value::Bool(true))
             {
@@ -284,7 +280,7 @@ impl Browser {
             let address = self.client.current_url().await.map(String::from);
             assert!(
                 start.elapsed() < PATIENCE,
-                "{script} at {address:?}: {asked:?}"
+                "{condition} at {address:?}: {result:?}"
             );
             tokio::time::sleep(Duration::from_millis(20)).await;
         }

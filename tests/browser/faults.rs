@@ -56,12 +56,12 @@ const MENU: &str =
     "[...document.querySelectorAll('dialog.menu button')].map((button) => button.textContent)";
 const BESIDE: &str = "document.querySelector('.else')";
 
-pub async fn choose(browser: &Browser, what: &str) {
-    let button = format!("{MENU}.indexOf('{what}')");
-    let nth = browser.ask(&button).await;
+pub async fn choose(browser: &Browser, label: &str) {
+    let button = format!("{MENU}.indexOf('{label}')");
+    let index = browser.ask(&button).await;
     browser
         .ask(&format!(
-            "document.querySelectorAll('dialog.menu button')[{nth}].click()"
+            "document.querySelectorAll('dialog.menu button')[{index}].click()"
         ))
         .await;
     browser.wait_for("!document.querySelector('dialog')").await;

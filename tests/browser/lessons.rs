@@ -14,8 +14,8 @@ use std::path::{Path, PathBuf};
 const EVENTS_MAX: usize = 120;
 
 /// Reads the states of a lesson's slides from its table.
-pub fn states(source: &Path) -> Vec<u32> {
-    let table = fs::read_to_string(source.join("slides.tsv")).expect("it is there");
+pub fn states(lesson_dir: &Path) -> Vec<u32> {
+    let table = fs::read_to_string(lesson_dir.join("slides.tsv")).expect("it is there");
     let state = |line: &str| line.split('\t').next().and_then(|cell| cell.parse().ok());
     table
         .lines()
@@ -66,7 +66,7 @@ const PLAY_ON: &str = "(() => {
 
 /// Plays the demo event by event until it ends or stops. Returns whether it stopped at a violated
 /// claim or at a goal.
-async fn play_on(browser: &Browser, at: &str) -> bool {
+async fn play_on(browser: &Browser, context: &str) -> bool {
     browser.click("[data-do=play]").await;
     browser
         .wait_for("document.querySelector('[data-do=scrubber]').max > 0")
@@ -78,20 +78,20 @@ async fn play_on(browser: &Browser, at: &str) -> bool {
         .await;
     browser.wait_for("!!window.playedOn").await;
     let played = browser.ask("window.playedOn").await;
-    assert_ne!(played, json!("endless"), "{at}: the demo has no end");
+    assert_ne!(played, json!("endless"), "{context}: the demo has no end");
     played == json!("stopped")
 }
 
 /// Returns whether a line of `scenes.toml` makes its run stop at a claim: a `find`, or a story that
 /// violates one. Dares and guesses name claims too, but their demos do not stop there.
-fn asks_for_an_end(source: &Path, line: &str) -> bool {
+fn asks_for_an_end(lesson_dir: &Path, line: &str) -> bool {
     if ["dare = ", "always = ", "breaks = ", "when = "]
         .iter()
         .any(|key| line.contains(key))
     {
         return false;
     }
-    let protocols = fs::read_dir(source.join("protocols")).expect("it is there");
+    let protocols = fs::read_dir(lesson_dir.join("protocols")).expect("it is there");
     let paths = protocols.map(|entry| entry.expect("it can be listed").path());
     let texts: Vec<String> = paths
         .map(|path| fs::read_to_string(path).expect("text"))

@@ -95,34 +95,39 @@ const PAPER: Asked = Asked {
 async fn faults(
     browser: &Browser,
     name: &str,
-    asked: Asked,
+    requirements: Asked,
     screens: &[(u32, u32)],
 ) -> Vec<String> {
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     for (width, height) in screens.iter().copied() {
         browser.set_screen(width, height).await;
         let on_phone = usize::from(width < 1000);
-        let asked = json!({
-            "fills": { asked.main: asked.fills[on_phone] },
-            "scrolls": asked.scrolls[on_phone],
-            "letters": asked.letters[on_phone],
+        let requirements = json!({
+            "fills": { requirements.main: requirements.fills[on_phone] },
+            "scrolls": requirements.scrolls[on_phone],
+            "letters": requirements.letters[on_phone],
         });
-        let found = browser.ask(&format!("({LOOK})({asked})")).await;
+        let found = browser.ask(&format!("({LOOK})({requirements})")).await;
         let found = found
             .as_array()
             .unwrap_or_else(|| panic!("{name}: no answer but {found}"));
         let all = found.iter().filter_map(Value::as_str);
-        faults.extend(all.map(|fault| format!("{name} at {width}×{height}: {fault}")));
+        problems.extend(all.map(|fault| format!("{name} at {width}×{height}: {fault}")));
     }
-    faults
+    problems
 }
 
-async fn assert_whole(browser: &Browser, name: &str, asked: Asked) {
-    assert_whole_on(&SCREENS, browser, name, asked).await;
+async fn assert_whole(browser: &Browser, name: &str, requirements: Asked) {
+    assert_whole_on(&SCREENS, browser, name, requirements).await;
 }
 
-async fn assert_whole_on(screens: &[(u32, u32)], browser: &Browser, name: &str, asked: Asked) {
-    let faults = faults(browser, name, asked, screens).await;
+async fn assert_whole_on(
+    screens: &[(u32, u32)],
+    browser: &Browser,
+    name: &str,
+    requirements: Asked,
+) {
+    let faults = faults(browser, name, requirements, screens).await;
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 

@@ -14,7 +14,7 @@ pub const COVERED: &str = include_str!("covered.js");
 
 /// Generates a protocol of servers that message each other, after a click or, with `has_client`,
 /// after a client's request.
-fn protocol(registers: usize, asked: bool) -> String {
+fn protocol(n_registers: usize, has_client: bool) -> String {
     let shown = [
         ("term", ""),
         ("voted", " for server 1"),
@@ -29,15 +29,15 @@ fn protocol(registers: usize, asked: bool) -> String {
         "role client outside\n    phase = idle or asked \"phase\"\n    action ask by hand\n        when phase = idle\n        phase = asked\n        send request() to servers\n\
          \x20   on done() from s\n        say \"✓ {self} hears from {s}.\"\n\n",
     );
-    if !asked {
+    if !has_client {
         text.clear();
     }
     text.push_str("role server\n");
-    for (nth, (name, more)) in shown.iter().enumerate().take(registers) {
+    for (nth, (name, more)) in shown.iter().enumerate().take(n_registers) {
         text.push_str(&format!("    r{nth} = {nth} \"{name} {{r{nth}}}{more}\"\n"));
     }
     let tell = "        send append(3, 1) to servers\n";
-    if asked {
+    if has_client {
         text.push_str("    on request() from c\n        send done() to c\n");
     } else {
         text.push_str("    action tell by hand\n        when r0 = 0\n        r0 = 1\n");

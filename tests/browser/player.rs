@@ -392,10 +392,10 @@ pub async fn small_monkey(browser: &mut Browser) {
     }
 }
 
-async fn wander(browser: &Browser, state: u32, part: u32) {
+async fn wander(browser: &Browser, state: u32, seed: u32) {
     let found = browser
         .client
-        .execute_async(MONKEY, vec![json!(sized(120, 250)), json!(part)])
+        .execute_async(MONKEY, vec![json!(sized(120, 250)), json!(seed)])
         .await;
     assert_eq!(
         found.expect("the monkey comes to an end"),

@@ -203,17 +203,17 @@ fn deck(text_size: &str) -> PathBuf {
 /// The problems of the open page. On a phone that is held sideways, eleven actors leave a little less
 /// than 12 pixels for letters.
 async fn faults(browser: &Browser, is_sideways_phone: bool) -> Vec<String> {
-    let letters = if is_sideways_phone { 10.75 } else { 11.95 };
-    let asked = json!({ "fills": {}, "scrolls": "y", "letters": letters });
-    let mut faults = Vec::new();
-    for script in [format!("({LOOK})({asked})"), TOGETHER.to_string()] {
+    let min_font_px = if is_sideways_phone { 10.75 } else { 11.95 };
+    let requirements = json!({ "fills": {}, "scrolls": "y", "letters": min_font_px });
+    let mut problems = Vec::new();
+    for script in [format!("({LOOK})({requirements})"), TOGETHER.to_string()] {
         let found = browser.ask(&script).await;
         let found = found
             .as_array()
             .unwrap_or_else(|| panic!("no answer but {found}"));
-        faults.extend(found.iter().filter_map(Value::as_str).map(str::to_string));
+        problems.extend(found.iter().filter_map(Value::as_str).map(str::to_string));
     }
-    faults
+    problems
 }
 
 /// Goes through all windows with slides of each kind, at rest and during their stories.

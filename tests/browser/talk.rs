@@ -55,7 +55,7 @@ impl Talk<'_> {
 
     /// Waits until both windows show the same state at rest, and returns it. `last_action` is for
     /// the message on failure.
-    async fn agree(&self, after: &str) -> String {
+    async fn agree(&self, last_action: &str) -> String {
         let mut seen = Vec::new();
         let begun = Instant::now();
         while begun.elapsed() < PATIENCE {
@@ -72,7 +72,7 @@ impl Talk<'_> {
             }
             seen = vec![one, other];
         }
-        panic!("the windows differ after {after}: {seen:#?}");
+        panic!("the windows differ after {last_action}: {seen:#?}");
     }
 
     async fn press(&self, window: &WindowHandle, key: &str) {
@@ -112,8 +112,8 @@ pub async fn open_presenter(browser: &Browser) -> WindowHandle {
     new_window(browser, &before).await
 }
 
-async fn stay_together(browser: &Browser, page: &str) {
-    browser.open(page).await;
+async fn stay_together(browser: &Browser, url: &str) {
+    browser.open(url).await;
     browser
         .wait_for("!!document.documentElement.dataset.window")
         .await;
@@ -198,11 +198,14 @@ pub async fn together(browser: &mut Browser) {
 }
 
 /// Waits for a window that is not in `before`, and returns it.
-async fn new_window(browser: &Browser, before: &[WindowHandle]) -> WindowHandle {
+async fn new_window(browser: &Browser, known_windows: &[WindowHandle]) -> WindowHandle {
     let begun = Instant::now();
     while begun.elapsed() < PATIENCE {
         let now = browser.client.windows().await.expect("windows are listed");
-        if let Some(new) = now.into_iter().find(|window| !before.contains(window)) {
+        if let Some(new) = now
+            .into_iter()
+            .find(|window| !known_windows.contains(window))
+        {
             return new;
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
@@ -350,14 +353,14 @@ story = [
 
 /// Starts a talk with five slides. The second has a story of two beats, and the fourth one of
 /// three.
-async fn told<'b>(browser: &'b Browser, name: &str) -> Talk<'b> {
+async fn told<'b>(browser: &'b Browser, deck_name: &str) -> Talk<'b> {
     let slides = ["Hello", "First", "Words", "Second", "Goodbye"];
     let rows = (0..)
         .zip(slides)
         .map(|(state, title)| format!("{state}\t{title}\tText\t1\t1\t1\t1\n"));
     let slides = HEADER.to_string() + &rows.collect::<String>();
-    let name = format!("{name}-{}", browser.engine.name);
-    let deck = built_with(&name, &slides, STORIES, &[("echo", ECHO)], &[]);
+    let deck_name = format!("{deck_name}-{}", browser.engine.name);
+    let deck = built_with(&deck_name, &slides, STORIES, &[("echo", ECHO)], &[]);
     browser.open(&address(&deck, "present.html")).await;
     browser
         .wait_for("!!document.documentElement.dataset.window")
@@ -391,9 +394,9 @@ impl Talk<'_> {
     }
 
     /// Waits until an element in the presenter's window contains this text.
-    async fn reads(&self, selector: &str, words: &str) {
+    async fn reads(&self, selector: &str, text: &str) {
         self.enter(&self.presenter).await;
-        let is_there = format!("document.querySelector('{selector}').textContent === '{words}'");
+        let is_there = format!("document.querySelector('{selector}').textContent === '{text}'");
         self.browser.wait_for(&is_there).await;
     }
 

@@ -84,8 +84,8 @@ async fn told(browser: &Browser) -> u64 {
 }
 
 /// Checks what every page must have, and that it loaded nothing else.
-async fn is_whole(browser: &Browser, rows: &[Row], nth: usize) {
-    let row = &rows[nth];
+async fn is_whole(browser: &Browser, rows: &[Row], index: usize) {
+    let row = &rows[index];
     let seen = browser
         .ask(
             "(() => { const way = (rel) => { const a = document.querySelector(`nav a[rel=${rel}]`);
@@ -101,12 +101,12 @@ async fn is_whole(browser: &Browser, rows: &[Row], nth: usize) {
                fits: document.documentElement.scrollWidth <= innerWidth }; })()",
         )
         .await;
-    let before = nth
+    let before = index
         .checked_sub(1)
         .filter(|_| row.back)
         .map(|before| page(rows[before].state));
     let after = rows
-        .get(nth + 1)
+        .get(index + 1)
         .filter(|_| row.on)
         .map(|after| page(after.state));
     let heading = if row.headline.is_empty() {

@@ -126,18 +126,18 @@ struct Maker {
 }
 
 /// Generates the case with this number.
-pub fn generated(nth: u32) -> Generated {
-    let mut chance = Stream::new([nth, 0, 0, 9]);
-    let n_roles = [1, 2, 2, 3][chance.below(4) as usize];
+pub fn generated(case_number: u32) -> Generated {
+    let mut rng = Stream::new([case_number, 0, 0, 9]);
+    let n_roles = [1, 2, 2, 3][rng.below(4) as usize];
     let mut cast: Vec<u8> = (0..n_roles).map(|_| 1).collect();
     // At most four actors in total, so that the naive explorer can finish.
-    for _ in 0..[1, 2, 2, 3][chance.below(4) as usize].min(4 - n_roles) {
-        cast[chance.below(n_roles as u32) as usize] += 1;
+    for _ in 0..[1, 2, 2, 3][rng.below(4) as usize].min(4 - n_roles) {
+        cast[rng.below(n_roles as u32) as usize] += 1;
     }
-    let crashes = chance.below(100) < 40;
-    let mut maker = Maker {
-        nth,
-        chance,
+    let crashes = rng.below(100) < 40;
+    let mut generator = Maker {
+        nth: case_number,
+        chance: rng,
         cast,
         roles: Vec::new(),
         labels: Vec::new(),
@@ -146,10 +146,10 @@ pub fn generated(nth: u32) -> Generated {
         sent: Vec::new(),
         counts: false,
         crashes,
-        has_rare: nth % 4 == 3,
+        has_rare: case_number % 4 == 3,
     };
-    let (rules, claims) = maker.text(n_roles);
-    maker.asked(rules, claims)
+    let (rules, claims) = generator.text(n_roles);
+    generator.asked(rules, claims)
 }
 
 impl Generated {
@@ -171,8 +171,11 @@ impl Maker {
         self.has_rare && self.often(percent)
     }
 
-    fn one<T: Clone>(&mut self, all: &[T]) -> T {
-        all[self.chance.below(u32::try_from(all.len()).expect("few")) as usize].clone()
+    fn one<T: Clone>(&mut self, options: &[T]) -> T {
+        options[self
+            .chance
+            .below(u32::try_from(options.len()).expect("few")) as usize]
+            .clone()
     }
 
     /// Completes the case with random faults, a start state, and lines to omit.
@@ -193,8 +196,8 @@ impl Maker {
                 .collect(),
             false => Vec::new(),
         };
-        let drops = self.often(35);
-        let without = match drops {
+        let omits_lines = self.often(35);
+        let without = match omits_lines {
             true => self
                 .labels
                 .clone()
@@ -230,14 +233,14 @@ impl Maker {
             self.roles.push(role);
         }
         let n_messages = 1 + self.chance.below(3) as usize;
-        let messages: Vec<Carried> = (0..n_messages).map(|nth| self.message(nth)).collect();
+        let messages: Vec<Carried> = (0..n_messages).map(|index| self.message(index)).collect();
         self.sent = messages
             .iter()
             .map(|it| (it.name.clone(), it.carries.clone()))
             .collect();
         self.actions(&messages);
-        for nth in 0..n_messages {
-            self.rules_for(nth, &messages);
+        for index in 0..n_messages {
+            self.rules_for(index, &messages);
         }
         for role in 0..n_roles {
             if self.often(45) {
@@ -275,14 +278,14 @@ impl Maker {
     /// A word that is never assigned is a compile error, so this adds an action that assigns `busy`
     /// if no rule does.
     fn words(&mut self) {
-        let becomes = |line: &str| {
+        let assigns_busy = |line: &str| {
             let first = line.trim().split(" if ").next().unwrap_or_default();
             first.starts_with('r') && first.contains(" = busy")
         };
         if self
             .roles
             .iter()
-            .any(|role| role.rules.lines().any(becomes))
+            .any(|role| role.rules.lines().any(assigns_busy))
         {
             return;
         }
@@ -290,10 +293,10 @@ impl Maker {
             let Some((word, _)) = role.registers.iter().find(|(_, kind)| *kind == Word) else {
                 continue;
             };
-            let how = if role.by_hand { " by hand" } else { "" };
+            let trigger = if role.by_hand { " by hand" } else { "" };
             write!(
                 role.rules,
-                "\n    action work{how}\n        when {word} = idle\n        {word} = busy\n"
+                "\n    action work{trigger}\n        when {word} = idle\n        {word} = busy\n"
             )
             .expect("a text grows");
             return;
@@ -311,11 +314,11 @@ impl Maker {
             outside: false,
         };
         role.outside = self.often(if role.by_hand { 60 } else { 10 });
-        for nth in 0..1 + self.chance.below(3) {
+        for index in 0..1 + self.chance.below(3) {
             let kind = self.one(&[
                 Number, Number, Number, Maybe, Maybe, Actor, Set, Numbers, Actors, Word, Table,
             ]);
-            let first = match kind {
+            let initial_value = match kind {
                 Number => self.one(&["0", "0", "0", "1", "1", "-1", "-1", "number(self)"]),
                 Maybe | Actor => "none",
                 Word => "idle or busy",
@@ -323,28 +326,35 @@ impl Maker {
                 Numbers | Actors => "[]",
                 Table => self.one(&["0", "0", "1"]),
             };
-            let is_open = matches!(kind, Number | Word) && self.is_rare(30);
-            let first = match is_open {
+            let has_choice = matches!(kind, Number | Word) && self.is_rare(30);
+            let initial_value = match has_choice {
                 true if kind == Word => "any of idle or busy",
                 true => self.one(&["any of 0 to 1", "any of 1 or 0 or number(self)"]),
-                false => first,
+                false => initial_value,
             };
-            let places = if kind == Table {
+            let index_suffix = if kind == Table {
                 format!("[{name}]")
             } else {
                 String::new()
             };
             let durable = self.often(if self.crashes { 60 } else { 20 });
-            let durable = if durable && !is_open { " durable" } else { "" };
+            let durable = if durable && !has_choice {
+                " durable"
+            } else {
+                ""
+            };
             let label = if durable.is_empty() {
                 String::new()
             } else {
                 self.label(20)
             };
-            writeln!(role.firsts, "    r{nth}{places} = {first}{durable}{label}")
-                .expect("a text grows");
-            role.registers.push((format!("r{nth}"), kind));
-            let field = format!("{name}.r{nth}");
+            writeln!(
+                role.firsts,
+                "    r{index}{index_suffix} = {initial_value}{durable}{label}"
+            )
+            .expect("a text grows");
+            role.registers.push((format!("r{index}"), kind));
+            let field = format!("{name}.r{index}");
             match kind {
                 Number if self.often(60) => self.nevers.push(format!("never decreases {field}")),
                 Maybe | Actor if self.often(60) => {
@@ -367,7 +377,7 @@ impl Maker {
         format!(" @{label}")
     }
 
-    fn message(&mut self, nth: usize) -> Carried {
+    fn message(&mut self, index: usize) -> Carried {
         let to = self
             .chance
             .below(u32::try_from(self.roles.len()).expect("few")) as usize;
@@ -375,7 +385,7 @@ impl Maker {
             .map(|_| self.one(&[Number, Number, Number, Actor, Set]))
             .collect();
         Carried {
-            name: format!("m{nth}"),
+            name: format!("m{index}"),
             to,
             carries,
             queued: self.often(25),
@@ -389,7 +399,7 @@ impl Maker {
             registers.extend([number.clone(), number]);
         }
         let (register, kind) = self.one(&registers);
-        let (guard, does) = match kind {
+        let (guard, statement) = match kind {
             Number => {
                 let (more, less) = self.one(&[(1, 0), (1, 0), (1, 1), (0, 0), (0, -1)]);
                 (
@@ -419,32 +429,34 @@ impl Maker {
                 guard.replace(&register, &format!("a.{register}"))
             ));
         }
-        let how = match self.roles[role].by_hand {
+        let trigger = match self.roles[role].by_hand {
             true => " by hand",
             false => self.one(&["", "", " after 100 to 200"]),
         };
         let label = self.label(10);
-        let rule = format!("\n    action tidy{how}\n        when {guard}\n        {does}{label}\n");
+        let rule = format!(
+            "\n    action tidy{trigger}\n        when {guard}\n        {statement}{label}\n"
+        );
         self.roles[role].rules.push_str(&rule);
     }
 
     /// Adds one or two actions. The first sends the first message, which gets the protocol going.
     fn actions(&mut self, messages: &[Carried]) {
         let n_roles = self.roles.len();
-        for nth in 0..1 + self.chance.below(2) as usize {
+        for action_index in 0..1 + self.chance.below(2) as usize {
             let role = self.chance.below(u32::try_from(n_roles).expect("few")) as usize;
             let flag = format!("f{}", self.roles[role].flags);
             self.roles[role].flags += 1;
-            let how = match self.roles[role].by_hand {
+            let trigger = match self.roles[role].by_hand {
                 true => " by hand",
                 false => self.one(&["", "", " after 100 to 200"]),
             };
-            let seen = Seen {
+            let scope = Seen {
                 role,
                 message: None,
             };
             let mut body = Vec::new();
-            let counters = self.at_hand(seen, &[Number]);
+            let counters = self.at_hand(scope, &[Number]);
             let guard = match self.chance.below(20) {
                 0..9 if !counters.is_empty() => {
                     let counter = self.one(&counters);
@@ -452,24 +464,24 @@ impl Maker {
                     format!("{counter} < top")
                 }
                 0..17 => {
-                    let is_kept = !self.roles[role].outside && self.crashes && self.often(80);
-                    let durable = if is_kept { " durable" } else { "" };
+                    let is_durable = !self.roles[role].outside && self.crashes && self.often(80);
+                    let durable = if is_durable { " durable" } else { "" };
                     let first = format!("    {flag} = no or yes{durable}\n");
                     self.roles[role].firsts.push_str(&first);
                     body.push(format!("{flag} = yes"));
                     format!("{flag} = no")
                 }
-                _ => self.condition(seen),
+                _ => self.condition(scope),
             };
-            let mut text = format!("\n    action a{nth}{how}\n        when {guard}\n");
+            let mut text = format!("\n    action a{action_index}{trigger}\n        when {guard}\n");
             if self.often(30) {
-                let (guard, label) = (self.condition(seen), self.label(30));
+                let (guard, label) = (self.condition(scope), self.label(30));
                 writeln!(text, "        when {guard}{label}").expect("a text grows");
             }
-            body.extend(self.updates(seen, 2));
-            for (at, message) in messages.iter().enumerate() {
-                if nth == 0 && (at == 0 || self.often(35)) {
-                    body.push(self.send(message, seen));
+            body.extend(self.updates(scope, 2));
+            for (message_index, message) in messages.iter().enumerate() {
+                if action_index == 0 && (message_index == 0 || self.often(35)) {
+                    body.push(self.send(message, scope));
                 }
             }
             text.push_str(&self.body(body, role));
@@ -481,13 +493,13 @@ impl Maker {
     /// a lie, or a read of their registers. It uses a separate random stream, so that the rest of
     /// the protocol does not depend on it.
     fn about_others(&mut self, messages: &[Carried]) {
-        let chance = std::mem::replace(&mut self.chance, Stream::new([self.nth, 0, 0, 10]));
+        let saved_rng = std::mem::replace(&mut self.chance, Stream::new([self.nth, 0, 0, 10]));
         let role = self
             .chance
             .below(u32::try_from(self.roles.len()).expect("few")) as usize;
         let name = self.roles[role].name;
         if self.often(25) {
-            let all = match self.chance.below(5) {
+            let domain = match self.chance.below(5) {
                 0 => "0 to 1".to_string(),
                 1 => "number(self) to top".to_string(),
                 2 => self.set(Seen {
@@ -497,15 +509,15 @@ impl Maker {
                 3 => format!("{name}s"),
                 _ => "others".to_string(),
             };
-            let how = self.one(&["by hand", "after 100 to 200"]);
-            let own = if all.contains(" to ") {
+            let trigger = self.one(&["by hand", "after 100 to 200"]);
+            let own = if domain.contains(" to ") {
                 "number(self)"
             } else {
                 "self"
             };
             self.about(
                 role,
-                &format!("action pick(q in {all}) {how}"),
+                &format!("action pick(q in {domain}) {trigger}"),
                 own,
                 messages,
             );
@@ -522,7 +534,7 @@ impl Maker {
         if self.is_rare(40) {
             self.peeks(role);
         }
-        self.chance = chance;
+        self.chance = saved_rng;
     }
 
     /// Adds an action that reads the registers of other actors.
@@ -531,17 +543,17 @@ impl Maker {
         let Some((register, _)) = registers.iter().find(|(_, kind)| *kind == Number) else {
             return;
         };
-        let (how, order) = (
+        let (trigger, operator) = (
             self.one(&["by hand", "after 100 to 200"]),
             self.one(&["<", "!=", "="]),
         );
-        let whose = self.one(&["previous(self)", "next(self)"]);
+        let neighbour = self.one(&["previous(self)", "next(self)"]);
         let guard = match self.often(50) {
-            true => format!("{whose}.{register} {order} {register}"),
-            false => format!("some g in others: g.{register} {order} {register}"),
+            true => format!("{neighbour}.{register} {operator} {register}"),
+            false => format!("some g in others: g.{register} {operator} {register}"),
         };
         let value = match self.often(50) {
-            true => format!("{whose}.{register}"),
+            true => format!("{neighbour}.{register}"),
             false => format!("sum(g in others: g.{register}) mod 3"),
         };
         let Role {
@@ -552,7 +564,7 @@ impl Maker {
         } = &mut self.roles[role];
         firsts.push_str(&format!("    f{flags} = no or yes\n"));
         rules.push_str(&format!(
-            "\n    action peek {how}\n        when f{flags} = no\n        when {guard}\n        \
+            "\n    action peek {trigger}\n        when f{flags} = no\n        when {guard}\n        \
              f{flags} = yes\n        {register} = {value}\n"
         ));
         *flags += 1;
@@ -590,21 +602,21 @@ impl Maker {
 
     /// Adds a rule with the parameter `q` that runs once. It generates an ordinary rule, and
     /// substitutes `q` for the expression `replaced`.
-    fn about(&mut self, role: usize, head: &str, own: &str, messages: &[Carried]) {
-        let seen = Seen {
+    fn about(&mut self, role: usize, head: &str, replaced: &str, messages: &[Carried]) {
+        let scope = Seen {
             role,
             message: None,
         };
         let flag = format!("f{}", self.roles[role].flags);
         self.roles[role].flags += 1;
         let mut body = vec![format!("{flag} = yes")];
-        body.extend(self.updates(seen, 3));
-        let nth = self
-            .chance
-            .below(u32::try_from(messages.len()).expect("few")) as usize;
-        body.push(self.send(&messages[nth], seen));
-        let guard = self.condition(seen).replace(own, "q");
-        let body = self.body(body, role).replace(own, "q");
+        body.extend(self.updates(scope, 3));
+        let message_index =
+            self.chance
+                .below(u32::try_from(messages.len()).expect("few")) as usize;
+        body.push(self.send(&messages[message_index], scope));
+        let guard = self.condition(scope).replace(replaced, "q");
+        let body = self.body(body, role).replace(replaced, "q");
         let Role { firsts, rules, .. } = &mut self.roles[role];
         firsts.push_str(&format!("    {flag} = no or yes\n"));
         let guards = format!("        when {flag} = no\n        when {guard}\n");
@@ -613,14 +625,14 @@ impl Maker {
 
     /// Adds the handlers for a message. They mostly send messages with higher indices, so that most
     /// runs end.
-    fn rules_for(&mut self, nth: usize, messages: &[Carried]) {
-        let message = &messages[nth];
-        let seen = Seen {
+    fn rules_for(&mut self, message_index: usize, messages: &[Carried]) {
+        let message = &messages[message_index];
+        let scope = Seen {
             role: message.to,
             message: Some(message),
         };
         let mut params: Vec<String> = (0..message.carries.len())
-            .map(|at| format!("p{at}"))
+            .map(|index| format!("p{index}"))
             .collect();
         params.truncate(message.carries.len());
         let queued = if message.queued { ", queued" } else { "" };
@@ -633,18 +645,18 @@ impl Maker {
         for rule in 0..n_rules {
             let (mut guards, mut body) = (Vec::new(), Vec::new());
             if self.often(75) {
-                self.fitting(seen, &mut guards, &mut body);
+                self.fitting(scope, &mut guards, &mut body);
             }
             if self.often(25) || (guards.is_empty() && rule + 1 < n_rules) {
-                guards.push(self.condition(seen));
+                guards.push(self.condition(scope));
             }
             if rule == 0 || self.often(35) {
-                body.extend(self.updates(seen, 2));
+                body.extend(self.updates(scope, 2));
             }
-            for (at, other) in messages.iter().enumerate() {
-                let must = rule == 0 && at == nth + 1;
-                if must || self.often(if at > nth { 30 } else { 4 }) {
-                    body.push(self.send(other, seen));
+            for (index, other) in messages.iter().enumerate() {
+                let must_send = rule == 0 && index == message_index + 1;
+                if must_send || self.often(if index > message_index { 30 } else { 4 }) {
+                    body.push(self.send(other, scope));
                 }
             }
             let mut text = format!("{head}{}\n", self.label(10));
@@ -659,10 +671,10 @@ impl Maker {
 
     /// Adds a typical rule: a fence, an answer to one serial number, or a value that is written
     /// only once.
-    fn fitting(&mut self, seen: Seen<'_>, guards: &mut Vec<String>, body: &mut Vec<String>) {
-        let message = seen.message.expect("it is a rule for one");
+    fn fitting(&mut self, scope: Seen<'_>, guards: &mut Vec<String>, body: &mut Vec<String>) {
+        let message = scope.message.expect("it is a rule for one");
         let number = message.carries.iter().position(|kind| *kind == Number);
-        let registers = self.roles[seen.role].registers.clone();
+        let registers = self.roles[scope.role].registers.clone();
         let numbers: Vec<(String, Kind)> = registers
             .iter()
             .filter(|(_, kind)| *kind == Number)
@@ -676,27 +688,27 @@ impl Maker {
             let noted = if kind == Set {
                 format!("add s to {other}")
             } else {
-                self.update(&other, kind, seen)
+                self.update(&other, kind, scope)
             };
             body.extend(Some(noted).filter(|_| other != register));
         }
         match (kind, number) {
-            (Number, Some(at)) => {
-                let order = self.one(&[">", ">", ">=", "="]);
+            (Number, Some(index)) => {
+                let operator = self.one(&[">", ">", ">=", "="]);
                 guards.push(match self.often(70) {
-                    true => format!("p{at} {order} {register}"),
-                    false => format!("{register} {} p{at}", order.replace('>', "<")),
+                    true => format!("p{index} {operator} {register}"),
+                    false => format!("{register} {} p{index}", operator.replace('>', "<")),
                 });
                 if self.often(80) {
-                    body.push(format!("{register} = p{at}"));
+                    body.push(format!("{register} = p{index}"));
                 }
             }
             (Maybe | Actor, _) => {
                 guards.push(format!("{register} = none"));
                 let value = if kind == Actor {
-                    self.actor(seen)
+                    self.actor(scope)
                 } else {
-                    self.number(seen)
+                    self.number(scope)
                 };
                 body.push(format!("{register} = {value}"));
             }
@@ -716,19 +728,19 @@ impl Maker {
         for line in lines {
             let label = self.label(15);
             // Lines that keep a rule from running again stay outside an `if`.
-            let stays = line.starts_with('f')
+            let is_unconditional = line.starts_with('f')
                 || line.contains('\n')
                 || line.ends_with("+ 1")
                 || line.starts_with("send");
-            if self.often(20) && !stays {
-                let seen = Seen {
+            if self.often(20) && !is_unconditional {
+                let scope = Seen {
                     role,
                     message: None,
                 };
-                let (condition, of_if) = (self.condition(seen), self.label(10));
+                let (condition, if_label) = (self.condition(scope), self.label(10));
                 write!(
                     text,
-                    "        if {condition}{of_if}\n            {line}{label}\n"
+                    "        if {condition}{if_label}\n            {line}{label}\n"
                 )
                 .expect("a text grows");
                 if self.often(30) {
@@ -759,43 +771,43 @@ impl Maker {
         }
     }
 
-    fn updates(&mut self, seen: Seen<'_>, most: u32) -> Vec<String> {
-        let registers = self.roles[seen.role].registers.clone();
-        (0..self.chance.below(most + 1))
+    fn updates(&mut self, scope: Seen<'_>, count_max: u32) -> Vec<String> {
+        let registers = self.roles[scope.role].registers.clone();
+        (0..self.chance.below(count_max + 1))
             .map(|_| {
                 let (register, kind) = self.one(&registers);
-                self.update(&register, kind, seen)
+                self.update(&register, kind, scope)
             })
             .collect()
     }
 
-    fn update(&mut self, register: &str, kind: Kind, seen: Seen<'_>) -> String {
+    fn update(&mut self, register: &str, kind: Kind, scope: Seen<'_>) -> String {
         match kind {
             Number => match self.often(45) {
-                true => format!("{register} = max({register}, {})", self.number(seen)),
-                false => format!("{register} = {}", self.number(seen)),
+                true => format!("{register} = max({register}, {})", self.number(scope)),
+                false => format!("{register} = {}", self.number(scope)),
             },
-            Maybe => format!("{register} = {}", self.number(seen)),
+            Maybe => format!("{register} = {}", self.number(scope)),
             Word if self.often(20) => {
-                format!("{register} = idle if {} else busy", self.condition(seen))
+                format!("{register} = idle if {} else busy", self.condition(scope))
             }
             Word => format!("{register} = {}", self.one(&["idle", "busy"])),
-            Actor => format!("{register} = {}", self.actor(seen)),
+            Actor => format!("{register} = {}", self.actor(scope)),
             Table => match self.chance.below(4) {
-                0 => format!("{register}[self] = {}", self.number(seen)),
+                0 => format!("{register}[self] = {}", self.number(scope)),
                 1 => format!(
                     "{register}[{}] = {}",
-                    self.actor(seen),
+                    self.actor(scope),
                     self.chance.below(3)
                 ),
                 2 => format!(
                     "for d in {}\n            {register}[d] = max({register}[d], {})",
-                    self.set(seen),
+                    self.set(scope),
                     self.chance.below(3)
                 ),
                 _ => format!(
                     "for d in {}\n            if d != self\n                {register}[d] = {}",
-                    self.set(seen),
+                    self.set(scope),
                     self.chance.below(3)
                 ),
             },
@@ -803,47 +815,47 @@ impl Maker {
             Actors if self.often(10) => {
                 format!(
                     "for d in {}\n            append d to {register}",
-                    self.set(seen)
+                    self.set(scope)
                 )
             }
             Set if self.often(15) => {
                 format!(
                     "for d in {}\n            add d to {register}",
-                    self.set(seen)
+                    self.set(scope)
                 )
             }
             Set if self.often(10) => {
                 format!(
                     "{register} = {{d in {}: d != self}} + {}",
-                    self.set(seen),
-                    self.actor(seen)
+                    self.set(scope),
+                    self.actor(scope)
                 )
             }
-            Set if self.often(10) => format!("remove {} from {register}", self.actor(seen)),
+            Set if self.often(10) => format!("remove {} from {register}", self.actor(scope)),
             Set => match self.often(80) {
-                true => format!("add {} to {register}", self.actor(seen)),
-                false => format!("{register} = {}", self.set(seen)),
+                true => format!("add {} to {register}", self.actor(scope)),
+                false => format!("{register} = {}", self.set(scope)),
             },
             Numbers | Actors if self.often(6) => format!("drop first of {register}"),
             Numbers | Actors if self.often(12) => {
                 format!("cut {register} to {}", self.chance.below(3))
             }
-            Numbers => format!("append {} to {register}", self.number(seen)),
-            Actors => format!("append {} to {register}", self.actor(seen)),
+            Numbers => format!("append {} to {register}", self.number(scope)),
+            Actors => format!("append {} to {register}", self.actor(scope)),
         }
     }
 
-    fn send(&mut self, message: &Carried, seen: Seen<'_>) -> String {
+    fn send(&mut self, message: &Carried, scope: Seen<'_>) -> String {
         let values: Vec<String> = message
             .carries
             .iter()
             .map(|kind| match kind {
-                Actor => self.actor(seen),
-                Set => self.set(seen),
+                Actor => self.actor(scope),
+                Set => self.set(scope),
                 _ => {
-                    let known = self.at_hand(seen, &[Number]);
+                    let known = self.at_hand(scope, &[Number]);
                     if known.is_empty() || self.often(40) {
-                        self.number(seen)
+                        self.number(scope)
                     } else {
                         self.one(&known)
                     }
@@ -854,12 +866,12 @@ impl Maker {
         let to = match self.chance.below(10) {
             0..4 => format!("{role}s"),
             4 if self.often(40) => self.numbered(message.to),
-            _ if seen.message.is_some() && self.often(70) => "s".to_string(),
+            _ if scope.message.is_some() && self.often(70) => "s".to_string(),
             5 => self.set(Seen {
                 message: None,
-                ..seen
+                ..scope
             }),
-            6 => self.actor(seen),
+            6 => self.actor(scope),
             _ => format!("{role}s"),
         };
         // Do not send a message to an individual actor of a role that has no rule for it.
@@ -871,42 +883,44 @@ impl Maker {
     }
 
     fn any_role(&mut self) -> &'static str {
-        let at = self
+        let index = self
             .chance
             .below(u32::try_from(self.roles.len()).expect("few")) as usize;
-        self.roles[at].name
+        self.roles[index].name
     }
 
     /// Returns the names of the registers and message parameters that have one of these types.
-    fn at_hand(&self, seen: Seen<'_>, kinds: &[Kind]) -> Vec<String> {
-        let registers = self.roles[seen.role].registers.iter();
+    fn at_hand(&self, scope: Seen<'_>, kinds: &[Kind]) -> Vec<String> {
+        let registers = self.roles[scope.role].registers.iter();
         let registers = registers
             .filter(|(_, kind)| kinds.contains(kind))
             .map(|(it, _)| it.clone());
-        let carried = seen.message.map_or(&[][..], |message| &message.carries[..]);
+        let carried = scope
+            .message
+            .map_or(&[][..], |message| &message.carries[..]);
         let carried = carried
             .iter()
             .enumerate()
             .filter(|(_, kind)| kinds.contains(kind));
         registers
-            .chain(carried.map(|(at, _)| format!("p{at}")))
+            .chain(carried.map(|(index, _)| format!("p{index}")))
             .collect()
     }
 
-    fn number(&mut self, seen: Seen<'_>) -> String {
-        let known = self.at_hand(seen, &[Number]);
-        let more = self.at_hand(seen, &[Maybe]);
-        let sets = self.at_hand(seen, &[Set, Numbers, Actors]);
-        let lists = self.at_hand(seen, &[Numbers]);
+    fn number(&mut self, scope: Seen<'_>) -> String {
+        let known = self.at_hand(scope, &[Number]);
+        let optionals = self.at_hand(scope, &[Maybe]);
+        let sets = self.at_hand(scope, &[Set, Numbers, Actors]);
+        let lists = self.at_hand(scope, &[Numbers]);
         match self.chance.below(20) {
             0..7 if !known.is_empty() => self.one(&known),
             7 if !known.is_empty() => format!("{} + 1", self.one(&known)),
-            8 if !more.is_empty() => self.one(&more),
+            8 if !optionals.is_empty() => self.one(&optionals),
             9 if !sets.is_empty() => format!("count({})", self.one(&sets)),
-            10 if seen.message.is_some() && self.often(50) => "number(s)".to_string(),
-            18 | 19 if !self.at_hand(seen, &[Table]).is_empty() => {
-                let tables = self.at_hand(seen, &[Table]);
-                let (table, role) = (self.one(&tables), self.roles[seen.role].name);
+            10 if scope.message.is_some() && self.often(50) => "number(s)".to_string(),
+            18 | 19 if !self.at_hand(scope, &[Table]).is_empty() => {
+                let tables = self.at_hand(scope, &[Table]);
+                let (table, role) = (self.one(&tables), self.roles[scope.role].name);
                 match self.often(60) {
                     true => format!("sum(d in {role}s: {table}[d])"),
                     false => format!("{table}[self]"),
@@ -916,7 +930,7 @@ impl Maker {
             12 => "top".to_string(),
             16 if self.often(40) => {
                 let (a, b) = (self.chance.below(3), self.chance.below(3));
-                format!("({a} if {} else {b})", self.condition(seen))
+                format!("({a} if {} else {b})", self.condition(scope))
             }
             14 if !known.is_empty() => format!("min({}, top)", self.one(&known)),
             15 if !lists.is_empty() && self.often(50) => match self.often(50) {
@@ -931,18 +945,18 @@ impl Maker {
         }
     }
 
-    fn actor(&mut self, seen: Seen<'_>) -> String {
+    fn actor(&mut self, scope: Seen<'_>) -> String {
         if self.is_rare(20) {
-            let role = self.roles[seen.role].name;
+            let role = self.roles[scope.role].name;
             let least = format!("first(g in {role}s by number(g) mod 2)");
             return self
                 .one(&["next(self)", "previous(self)", &least])
                 .to_string();
         }
-        let known = self.at_hand(seen, &[Actor]);
+        let known = self.at_hand(scope, &[Actor]);
         match self.chance.below(10) {
             0..2 if !known.is_empty() => self.one(&known),
-            2..6 if seen.message.is_some() => "s".to_string(),
+            2..6 if scope.message.is_some() => "s".to_string(),
             6 if self.often(40) => {
                 let role = self
                     .chance
@@ -955,15 +969,19 @@ impl Maker {
 
     /// Returns an expression for an actor by its number, occasionally one that does not exist.
     fn numbered(&mut self, role: usize) -> String {
-        let most = u32::from(self.cast[role]) + u32::from(self.often(8));
-        format!("{}({})", self.roles[role].name, 1 + self.chance.below(most))
+        let number_max = u32::from(self.cast[role]) + u32::from(self.often(8));
+        format!(
+            "{}({})",
+            self.roles[role].name,
+            1 + self.chance.below(number_max)
+        )
     }
 
-    fn set(&mut self, seen: Seen<'_>) -> String {
-        let known = self.at_hand(seen, &[Set]);
+    fn set(&mut self, scope: Seen<'_>) -> String {
+        let known = self.at_hand(scope, &[Set]);
         match known.is_empty() || self.often(40) {
             true if self.often(20) => "others".to_string(),
-            true if self.often(20) => format!("{}s - {}", self.any_role(), self.actor(seen)),
+            true if self.often(20) => format!("{}s - {}", self.any_role(), self.actor(scope)),
             true if self.often(10) => format!("{}s - {}s", self.any_role(), self.any_role()),
             true => format!("{}s", self.any_role()),
             false => self.one(&known),
@@ -971,47 +989,47 @@ impl Maker {
     }
 
     /// Returns a condition for a guard or an `if`.
-    fn condition(&mut self, seen: Seen<'_>) -> String {
+    fn condition(&mut self, scope: Seen<'_>) -> String {
         if self.often(12) {
-            let joint = self.one(&["and", "or"]);
-            let (a, b) = (self.condition(seen), self.condition(seen));
-            return format!("({a}) {joint} ({b})");
+            let connective = self.one(&["and", "or"]);
+            let (a, b) = (self.condition(scope), self.condition(scope));
+            return format!("({a}) {connective} ({b})");
         }
-        let registers = self.roles[seen.role].registers.clone();
+        let registers = self.roles[scope.role].registers.clone();
         let (register, kind) = self.one(&registers);
         match kind {
             Number if self.often(3) => format!("2 / {register} >= 1"),
             Number => {
-                let order = self.one(&["<", "<=", "=", "!=", ">", ">="]);
-                format!("{register} {order} {}", self.number(seen))
+                let operator = self.one(&["<", "<=", "=", "!=", ">", ">="]);
+                format!("{register} {operator} {}", self.number(scope))
             }
             Maybe if self.often(4) => format!("{register} < 2"),
             Maybe | Actor if self.often(60) => {
                 format!("{register} {} none", self.one(&["=", "!="]))
             }
-            Maybe => format!("{register} != {}", self.number(seen)),
+            Maybe => format!("{register} != {}", self.number(scope)),
             Actor if self.often(4) => format!("number({register}) = 1"),
-            Actor => format!("{register} = {}", self.actor(seen)),
+            Actor => format!("{register} = {}", self.actor(scope)),
             Word => format!("{register} = {}", self.one(&["idle", "busy"])),
             Table => match self.chance.below(3) {
                 0 => format!("{register}[self] < {}", 1 + self.chance.below(2)),
                 1 => format!(
                     "some d in {}: {register}[d] = {}",
-                    self.set(seen),
+                    self.set(scope),
                     self.chance.below(3)
                 ),
                 _ => {
-                    let role = self.roles[seen.role].name;
+                    let role = self.roles[scope.role].name;
                     format!(
                         "count(d in {role}s: {register}[d] > 0) < {}",
                         1 + self.chance.below(3)
                     )
                 }
             },
-            Set if self.often(40) => format!("not {} in {register}", self.actor(seen)),
+            Set if self.often(40) => format!("not {} in {register}", self.actor(scope)),
             Set => format!("count({register}) >= majority({}s)", self.any_role()),
             Numbers if self.often(20) => format!("{} in {register}", self.chance.below(3)),
-            Actors if self.often(20) => format!("not {} in {register}", self.actor(seen)),
+            Actors if self.often(20) => format!("not {} in {register}", self.actor(scope)),
             Numbers | Actors if self.often(20) => format!("{register}[2] = none"),
             Numbers if self.often(4) => format!("first({register}) < 2"),
             Actors if self.often(4) => format!("first({register}) = self"),
@@ -1041,39 +1059,42 @@ impl Maker {
             self.counts = true;
             claims.push((self.one(&["invariant", "goal"]), self.of_messages()));
         }
-        let written = claims.iter().enumerate();
-        let mut all: Vec<String> = written
-            .map(|(nth, (kind, claim))| format!("{kind} c{nth}\n    {claim}\n"))
+        let numbered = claims.iter().enumerate();
+        let mut all: Vec<String> = numbered
+            .map(|(index, (kind, claim))| format!("{kind} c{index}\n    {claim}\n"))
             .collect();
         all.extend(nevers.into_iter().map(|never| format!("{never}\n")));
         if self.often(25) {
             all.push(self.followed());
         }
         if self.often(65) {
-            let at = self
-                .chance
-                .below(u32::try_from(self.roles.len()).expect("few")) as usize;
-            let registers = self.roles[at].registers.clone();
+            let role_index =
+                self.chance
+                    .below(u32::try_from(self.roles.len()).expect("few")) as usize;
+            let registers = self.roles[role_index].registers.clone();
             let (register, _) = self.one(&registers);
-            all.push(format!("outcome {}.{register}\n", self.roles[at].name));
+            all.push(format!(
+                "outcome {}.{register}\n",
+                self.roles[role_index].name
+            ));
         }
         all
     }
 
     /// Returns a step invariant (`never …`) about a value of some actors.
     fn followed(&mut self) -> String {
-        let at = self
+        let role_index = self
             .chance
             .below(u32::try_from(self.roles.len()).expect("few")) as usize;
-        let role = self.roles[at].name;
-        let registers = self.roles[at].registers.clone();
+        let role = self.roles[role_index].name;
+        let registers = self.roles[role_index].registers.clone();
         let (register, kind) = self.one(&registers);
-        let (of_one, is_for_each) = (self.of_one(at, "a"), self.often(70));
+        let (of_one, is_for_each) = (self.of_one(role_index, "a"), self.often(70));
         match self.chance.below(7) {
             0 => format!("never ends v\n    {}\n", self.claim()),
             1 => format!(
                 "never ends v for a, b in {role}s\n    a = b or {}\n",
-                self.of_two(at)
+                self.of_two(role_index)
             ),
             2 => format!("never ends v for a in {role}s\n    {of_one}\n"),
             3 if kind == Number && is_for_each => {
@@ -1094,14 +1115,14 @@ impl Maker {
     }
 
     fn claim(&mut self) -> String {
-        let at = self
+        let role_index = self
             .chance
             .below(u32::try_from(self.roles.len()).expect("few")) as usize;
-        let role = self.roles[at].name;
+        let role = self.roles[role_index].name;
         if self.is_rare(20) {
             return format!(
                 "all a in {role}s: all b in {role}s - a: {}",
-                self.of_two(at)
+                self.of_two(role_index)
             );
         }
         match self.chance.below(20) {
@@ -1112,16 +1133,22 @@ impl Maker {
             ),
             1 if self.often(40) => format!("6 / (count({role}s) - 1) > 0"),
             2..4 => {
-                let order = self.one(&["<=", ">=", "<"]);
-                format!("count(a in {role}s: {}) {order} 1", self.of_one(at, "a"))
+                let operator = self.one(&["<=", ">=", "<"]);
+                format!(
+                    "count(a in {role}s: {}) {operator} 1",
+                    self.of_one(role_index, "a")
+                )
             }
             4 => format!(
                 "count(a in {role}s: alive(a)) >= {}",
                 self.one(&["1", &format!("count({role}s)")])
             ),
             5..10 => {
-                let each = self.one(&["all", "some"]);
-                format!("{each} a, b in {role}s: a = b or {}", self.of_two(at))
+                let quantifier = self.one(&["all", "some"]);
+                format!(
+                    "{quantifier} a, b in {role}s: a = b or {}",
+                    self.of_two(role_index)
+                )
             }
             10 => {
                 let other = self
@@ -1129,15 +1156,18 @@ impl Maker {
                     .below(u32::try_from(self.roles.len()).expect("few"))
                     as usize;
                 let inner = self.of_one(other, "b");
-                let outer = self.of_one(at, "a");
+                let outer = self.of_one(role_index, "a");
                 format!(
                     "all a in {role}s: {outer} or some b in {}s: {inner}",
                     self.roles[other].name
                 )
             }
             _ => {
-                let each = self.one(&["all", "all", "some"]);
-                format!("{each} a in {role}s: {}", self.of_one(at, "a"))
+                let quantifier = self.one(&["all", "all", "some"]);
+                format!(
+                    "{quantifier} a in {role}s: {}",
+                    self.of_one(role_index, "a")
+                )
             }
         }
     }
@@ -1146,68 +1176,74 @@ impl Maker {
     fn of_messages(&mut self) -> String {
         let all = self.sent.clone();
         let (name, carries) = self.one(&all);
-        let (few, order) = (self.chance.below(3), self.one(&["=", "<=", "!="]));
-        let parts: Vec<String> = (0..carries.len()).map(|nth| format!("p{nth}")).collect();
+        let (few, operator) = (self.chance.below(3), self.one(&["=", "<=", "!="]));
+        let parts: Vec<String> = (0..carries.len())
+            .map(|index| format!("p{index}"))
+            .collect();
         let whole = format!("{name}({})", parts.join(", "));
         match (self.chance.below(6), carries.first()) {
             (0 | 1, Some(Number)) => format!("all {whole} under way: p0 <= {few}"),
             (0, Some(Actor)) => format!("some {whole} from a under way: p0 != a"),
-            (2, _) => format!("count({name} from a to b under way: a = b) {order} {few}"),
+            (2, _) => format!("count({name} from a to b under way: a = b) {operator} {few}"),
             (3, _) => format!("all {name} to a under way: alive(a)"),
-            _ => format!("count({name} under way) {order} {few}"),
+            _ => format!("count({name} under way) {operator} {few}"),
         }
     }
 
     /// A goal that holds only if several conditions are true at once. Such goals reveal states that
     /// a search leaves out.
     fn combination(&mut self) -> String {
-        let at = self
+        let role_index = self
             .chance
             .below(u32::try_from(self.roles.len()).expect("few")) as usize;
         let other = self
             .chance
             .below(u32::try_from(self.roles.len()).expect("few")) as usize;
-        let (first, second) = (self.exactly(at, "a"), self.exactly(at, "a"));
+        let (first, second) = (self.exactly(role_index, "a"), self.exactly(role_index, "a"));
         let (third, fourth) = (self.exactly(other, "b"), self.exactly(other, "b"));
-        let (a, b) = (self.roles[at].name, self.roles[other].name);
-        let differ = if at == other { "a != b and " } else { "" };
+        let (a, b) = (self.roles[role_index].name, self.roles[other].name);
+        let differ = if role_index == other {
+            "a != b and "
+        } else {
+            ""
+        };
         format!(
             "some a in {a}s: {first} and {second} and some b in {b}s: {differ}{third} and {fourth}"
         )
     }
 
-    fn exactly(&mut self, role: usize, a: &str) -> String {
+    fn exactly(&mut self, role: usize, actor_name: &str) -> String {
         let registers = self.roles[role].registers.clone();
         let (register, kind) = self.one(&registers);
-        let held = format!("{a}.{register}");
+        let held = format!("{actor_name}.{register}");
         match kind {
             Number => format!("{held} = {}", self.chance.below(3)),
             Maybe => format!("{held} = {}", self.one(&["none", "0", "1", "2"])),
             Word => format!("{held} = {}", self.one(&["idle", "busy"])),
             Actor => format!("{held} {} none", self.one(&["=", "!="])),
-            Table => format!("{held}[{a}] = {}", self.chance.below(3)),
+            Table => format!("{held}[{actor_name}] = {}", self.chance.below(3)),
             Set | Numbers | Actors => format!("count({held}) = {}", self.chance.below(3)),
         }
     }
 
     /// Returns a claim's condition on one actor.
-    fn of_one(&mut self, role: usize, a: &str) -> String {
+    fn of_one(&mut self, role: usize, actor_name: &str) -> String {
         let registers = self.roles[role].registers.clone();
         let (register, kind) = self.one(&registers);
-        let held = format!("{a}.{register}");
+        let held = format!("{actor_name}.{register}");
         if self.is_rare(20) {
             // With several roles, the text would not show whose register it is.
             return match kind == Actor && self.roles.len() == 1 {
                 true => format!("({held} = none or {held}.{register} = none)"),
-                false => format!("next({a}).{register} = {held}"),
+                false => format!("next({actor_name}).{register} = {held}"),
             };
         }
         let other = self.any_role();
         match kind {
-            _ if self.often(8) => format!("alive({a})"),
-            _ if self.often(8) => format!("number({a}) = {}", 1 + self.chance.below(2)),
+            _ if self.often(8) => format!("alive({actor_name})"),
+            _ if self.often(8) => format!("number({actor_name}) = {}", 1 + self.chance.below(2)),
             Number if self.often(2) => format!("2 / {held} > 0"),
-            Number if self.often(20) => format!("{held} != number({a})"),
+            Number if self.often(20) => format!("{held} != number({actor_name})"),
             Number => format!(
                 "{held} {} {}",
                 self.one(&["<", "<=", ">="]),
@@ -1221,24 +1257,26 @@ impl Maker {
             ),
             Word => format!("{held} = {}", self.one(&["idle", "busy"])),
             Actor => match self.chance.below(6) {
-                0 => format!("{held} = {a}"),
+                0 => format!("{held} = {actor_name}"),
                 1 => format!("{held} = {other}(1)"),
                 2 => format!("{held} = none"),
                 3 => format!("({held} = none or alive({held}))"),
                 _ => format!("({held} = none or number({held}) = 1)"),
             },
-            Table if self.often(50) => format!("{held}[{a}] <= {}", self.chance.below(3)),
+            Table if self.often(50) => format!("{held}[{actor_name}] <= {}", self.chance.below(3)),
             Table => {
                 let name = self.roles[role].name;
                 format!("sum(d in {name}s: {held}[d]) <= {}", self.chance.below(4))
             }
-            Set if self.often(40) => format!("{a} in {held}"),
+            Set if self.often(40) => format!("{actor_name} in {held}"),
             Set => format!(
                 "count({held}) {} majority({other}s)",
                 self.one(&["<", "<="])
             ),
             Numbers if self.often(20) => format!("{held}[2] = none or last({held}) <= 1"),
-            Actors if self.often(20) => format!("{a} in {held} implies {held}[1] != {a}"),
+            Actors if self.often(20) => {
+                format!("{actor_name} in {held} implies {held}[1] != {actor_name}")
+            }
             Numbers if self.often(4) => format!("first({held}) <= 1"),
             Actors if self.often(30) => format!("(count({held}) = 0 or number(first({held})) = 1)"),
             Numbers | Actors => format!("count({held}) <= {}", self.chance.below(3)),
@@ -1250,14 +1288,14 @@ impl Maker {
         let registers = self.roles[role].registers.clone();
         let (register, kind) = self.one(&registers);
         let (a, b) = (format!("a.{register}"), format!("b.{register}"));
-        let order = self.one(&["=", "!="]);
+        let operator = self.one(&["=", "!="]);
         match kind {
-            Maybe => format!("{a} = none or {b} = none or {a} {order} {b}"),
-            Actor if self.often(50) => format!("{a} {order} b"),
+            Maybe => format!("{a} = none or {b} = none or {a} {operator} {b}"),
+            Actor if self.often(50) => format!("{a} {operator} b"),
             Set if self.often(50) => format!("b in {a} or a in {b}"),
-            Table if self.often(70) => format!("{a}[b] {order} {b}[a]"),
+            Table if self.often(70) => format!("{a}[b] {operator} {b}[a]"),
             Numbers | Actors if self.often(50) => format!("agree({a}, {b})"),
-            _ => format!("{a} {order} {b}"),
+            _ => format!("{a} {operator} {b}"),
         }
     }
 }

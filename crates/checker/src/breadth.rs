@@ -43,9 +43,9 @@ const LEVEL: usize = 64;
 const CHUNK: usize = 256;
 
 /// Explores all reachable states, up to the limits.
-pub fn search(question: &Question<'_>, bounds: Bounds, progress: &mut OnProgress<'_>) -> Finding {
-    match BreadthFirst::new(question, bounds.threads.max(1)) {
-        Ok(mut search) => search.run(bounds, progress),
+pub fn search(spec: &Question<'_>, limits: Bounds, progress: &mut OnProgress<'_>) -> Finding {
+    match BreadthFirst::new(spec, limits.threads.max(1)) {
+        Ok(mut search) => search.run(limits, progress),
         Err(error) => Counterexample::error(error, Vec::new()).into(),
     }
 }
@@ -90,23 +90,26 @@ struct Met {
 impl Met {
     /// Records the results for a state, unless the same ones occur earlier in the order of the
     /// search.
-    fn add(&mut self, verdict: &Judgment, order: Order, state: StateId) {
-        if let Some(wrong) = &verdict.violation
-            && self.wrong.as_ref().is_none_or(|it| order < it.0)
+    fn add(&mut self, results: &Judgment, order: Order, state: StateId) {
+        if let Some(violation) = &results.violation
+            && self
+                .wrong
+                .as_ref()
+                .is_none_or(|earliest| order < earliest.0)
         {
-            self.wrong = Some((order, wrong.clone(), state));
+            self.wrong = Some((order, violation.clone(), state));
         }
 
-        for goal in &verdict.goals {
-            let known = self.goals.entry(*goal).or_insert((order, state));
-            *known = (order, state).min(*known);
+        for goal in &results.goals {
+            let witness = self.goals.entry(*goal).or_insert((order, state));
+            *witness = (order, state).min(*witness);
         }
     }
 }
 
 impl<'a> BreadthFirst<'a> {
-    fn new(question: &'a Question<'a>, threads: usize) -> Result<BreadthFirst<'a>, RuntimeError> {
-        let explored = Explored::new(question)?;
+    fn new(spec: &'a Question<'a>, threads: usize) -> Result<BreadthFirst<'a>, RuntimeError> {
+        let explored = Explored::new(spec)?;
         Ok(BreadthFirst {
             workers: (0..threads).map(|_| Worker::new(&explored.model)).collect(),
             goals: BTreeMap::new(),
@@ -116,21 +119,25 @@ impl<'a> BreadthFirst<'a> {
         })
     }
 
-    fn run(&mut self, bounds: Bounds, progress: &mut OnProgress<'_>) -> Finding {
-        let mut wrong = self.levels(bounds, progress);
+    fn run(&mut self, limits: Bounds, progress: &mut OnProgress<'_>) -> Finding {
+        let mut result = self.levels(limits, progress);
 
         let mut undecided = Vec::new();
-        if wrong.is_ok() && self.explored.model.question.possibles {
-            match possible::stay(&self.explored, wrong == Ok(true), bounds, progress) {
+        if result.is_ok() && self.explored.model.question.possibles {
+            match possible::stay(&self.explored, result == Ok(true), limits, progress) {
                 Ok(unknown) => undecided = unknown,
-                Err(broken) => wrong = Err(broken),
+                Err(counterexample_run) => result = Err(counterexample_run),
             }
         }
 
         let depth = self.explored.levels.len() - 1;
-        let state_bytes = self.explored.parts.iter().map(|it| it.rows.row_bytes());
+        let state_bytes = self
+            .explored
+            .parts
+            .iter()
+            .map(|shard| shard.rows.row_bytes());
         let mut finding = Finding {
-            complete: wrong == Ok(true),
+            complete: result == Ok(true),
             depth: u32::try_from(depth).expect("levels are counted in 32 bits"),
             states: self.explored.states(),
             state_bytes: state_bytes.sum(),
@@ -141,21 +148,21 @@ impl<'a> BreadthFirst<'a> {
 
         for worker in &self.workers {
             finding.transitions += worker.transitions;
-            let ends = &worker.ends;
-            ends.add_to(&self.explored.model, &mut finding.outcomes);
+            let outcomes = &worker.ends;
+            outcomes.add_to(&self.explored.model, &mut finding.outcomes);
         }
         for (goal, state) in std::mem::take(&mut self.goals) {
             let moves = counterexample::moves_to(&self.explored, state);
             finding.goals.insert(goal, moves);
         }
 
-        match wrong {
+        match result {
             Ok(true) => {}
             Ok(false) => {
                 finding.growth = Some(growth::of(&self.explored.model.table));
                 finding.unbounded = self.unbounded.take();
             }
-            Err(broken) => finding.broken = Some(broken),
+            Err(counterexample_run) => finding.broken = Some(counterexample_run),
         }
         finding
     }
@@ -164,79 +171,79 @@ impl<'a> BreadthFirst<'a> {
     /// returned as an error, with the moves that lead to it.
     fn levels(
         &mut self,
-        bounds: Bounds,
+        limits: Bounds,
         progress: &mut OnProgress<'_>,
     ) -> Result<bool, Counterexample> {
         self.explored.levels = vec![vec![0; PARTS]];
-        self.looks_at = LOOKS_AT.min(bounds.endless);
-        if !self.begin(bounds)? {
+        self.looks_at = LOOKS_AT.min(limits.endless);
+        if !self.begin(limits)? {
             return Ok(false);
         }
 
         loop {
-            let next = self.explored.ends();
+            let level_end = self.explored.ends();
             let level = self.explored.level(self.explored.levels.len() - 1);
             for batch in level.chunks(self.batch_size()) {
-                let has_room = self.explored.states() <= bounds.states as u64
-                    && self.explored.bytes() <= bounds.bytes;
-                if !has_room || !self.batch(batch, bounds.bytes)? {
+                let has_room = self.explored.states() <= limits.states as u64
+                    && self.explored.bytes() <= limits.bytes;
+                if !has_room || !self.batch(batch, limits.bytes)? {
                     return Ok(false);
                 }
 
                 let transitions = self.workers.iter().map(|worker| worker.transitions).sum();
                 let is_stopped = progress(self.explored.states(), transitions).is_break();
-                if is_stopped || self.is_vain(bounds) {
+                if is_stopped || self.is_vain(limits) {
                     return Ok(false);
                 }
             }
 
-            if self.explored.ends() == next {
+            if self.explored.ends() == level_end {
                 return Ok(true);
             }
-            self.explored.levels.push(next);
+            self.explored.levels.push(level_end);
         }
     }
 
     /// Whether to give up, because the state space is infinite and enough of it has been explored.
-    fn is_vain(&mut self, bounds: Bounds) -> bool {
-        let seen = self.explored.states() as usize + LEVEL * self.explored.n_levels();
-        if self.unbounded.is_none() && seen > self.looks_at && bounds.endless < usize::MAX {
+    fn is_vain(&mut self, limits: Bounds) -> bool {
+        let work = self.explored.states() as usize + LEVEL * self.explored.n_levels();
+        if self.unbounded.is_none() && work > self.looks_at && limits.endless < usize::MAX {
             // Doubling keeps the number of these checks logarithmic in the size of the search.
-            self.looks_at = 2 * seen;
+            self.looks_at = 2 * work;
             self.unbounded = unbounded::grows(&self.explored);
         }
-        self.unbounded.is_some() && seen > bounds.endless
+        self.unbounded.is_some() && work > limits.endless
     }
 
     /// Returns the number of states in a batch, limited by the memory for their successors and by
     /// how often progress is to be reported.
     fn batch_size(&self) -> usize {
         let transitions: u64 = self.workers.iter().map(|worker| worker.transitions).sum();
-        let behind_one = transitions / self.explored.states();
-        let behind_one = usize::try_from(behind_one).unwrap_or(usize::MAX);
+        let fan_out = transitions / self.explored.states();
+        let fan_out = usize::try_from(fan_out).unwrap_or(usize::MAX);
 
         // Eight bytes per word, for a generous estimate of the successors of one state.
-        let bytes = self.explored.model.layout.width * 8 * (2 * behind_one + 8);
-        let room = (BATCH_BYTES / bytes).clamp(1, BATCH);
-        self.explored.model.question.states_between_news(room)
+        let bytes = self.explored.model.layout.width * 8 * (2 * fan_out + 8);
+        let states_max = (BATCH_BYTES / bytes).clamp(1, BATCH);
+        self.explored.model.question.states_between_news(states_max)
     }
 
     /// Stores and checks the initial states. Returns `false` if there are too many.
-    fn begin(&mut self, bounds: Bounds) -> Result<bool, Counterexample> {
-        let question = self.explored.model.question;
-        let rules = question.rules;
-        let start = &question.start;
-        let beginnings = Beginnings::of(rules, start)
+    fn begin(&mut self, limits: Bounds) -> Result<bool, Counterexample> {
+        let spec = self.explored.model.question;
+        let rules = spec.rules;
+        let start = &spec.start;
+        let initial = Beginnings::of(rules, start)
             .map_err(|error| Counterexample::error(error, Vec::new()))?;
 
-        let all = beginnings.all(rules, question.drive, start);
-        for (tried, (moves, world)) in all.enumerate() {
-            if tried > bounds.states {
+        let states = initial.all(rules, spec.drive, start);
+        for (tried, (moves, world)) in states.enumerate() {
+            if tried > limits.states {
                 return Ok(false);
             }
 
-            let begun = world.and_then(|world| self.explored.begin(&world, moves.clone()));
-            match begun {
+            let added = world.and_then(|world| self.explored.begin(&world, moves.clone()));
+            match added {
                 Ok(Some(state)) => self.judge_first(state, moves)?,
                 Ok(None) => {}
                 Err(error) => return Err(Counterexample::error(error, moves)),
@@ -251,16 +258,18 @@ impl<'a> BreadthFirst<'a> {
         let row = self.explored.row(state);
         let worker = &mut self.workers[0];
 
-        let mut wrong = None;
-        let mut see = |verdict: &Judgment| {
-            wrong = wrong.take().or_else(|| verdict.violation.clone());
-            for goal in &verdict.goals {
+        let mut first_violation = None;
+        let mut record = |results: &Judgment| {
+            first_violation = first_violation.take().or_else(|| results.violation.clone());
+            for goal in &results.goals {
                 self.goals.entry(*goal).or_insert(state);
             }
         };
-        worker.properties.judge(!0, table, *layout, row, &mut see);
+        worker
+            .properties
+            .judge(!0, table, *layout, row, &mut record);
 
-        match wrong.or_else(|| worker.steps.at_start(table, *layout, row)) {
+        match first_violation.or_else(|| worker.steps.at_start(table, *layout, row)) {
             Some(violation) => Err(Counterexample::new(violation, moves)),
             None => Ok(()),
         }
@@ -277,32 +286,32 @@ impl<'a> BreadthFirst<'a> {
         }
 
         let model = &self.explored.model;
-        let parts = &self.explored.parts;
+        let shards = &self.explored.parts;
         let chunks = Mutex::new(batch.chunks(size).enumerate());
         on_threads(&mut self.workers[..threads], &|worker| {
-            while let Some((nth, states)) = next(&chunks) {
-                for (position, state) in (nth * size..).zip(states) {
-                    let at = u32::try_from(position).expect("a batch is small");
-                    worker.expand(model, row(parts, *state), at);
+            while let Some((chunk_index, states)) = next(&chunks) {
+                for (position, state) in (chunk_index * size..).zip(states) {
+                    let batch_position = u32::try_from(position).expect("a batch is small");
+                    worker.expand(model, row(shards, *state), batch_position);
                 }
             }
 
             // Filtering can run in parallel. A single thread would only look up everything twice.
             if threads > 1 {
-                for (found, part) in worker.found.iter_mut().zip(parts) {
-                    found.forget_known(&part.rows);
+                for (successors, shard) in worker.found.iter_mut().zip(shards) {
+                    successors.forget_known(&shard.rows);
                 }
             }
         });
         self.put_away(batch, threads)?;
 
-        let mut put_off = Vec::new();
+        let mut deferred = Vec::new();
         for worker in &mut self.workers {
-            put_off.append(&mut worker.put_off);
+            deferred.append(&mut worker.put_off);
         }
-        put_off.sort_unstable();
+        deferred.sort_unstable();
 
-        for position in put_off {
+        for position in deferred {
             if self.explored.model.bytes() > bytes_max {
                 return Ok(false);
             }
@@ -317,15 +326,15 @@ impl<'a> BreadthFirst<'a> {
         let state = batch[position as usize];
         let worker = &mut self.workers[0];
         loop {
-            let here = row(&self.explored.parts, state);
-            let Err(miss) = self.explored.model.expand(here, &mut worker.successors) else {
-                worker.note(&self.explored.model, here, position);
+            let source = row(&self.explored.parts, state);
+            let Err(miss) = self.explored.model.expand(source, &mut worker.successors) else {
+                worker.note(&self.explored.model, source, position);
                 return Ok(());
             };
 
-            if let Err(fault) = self.explored.fill(miss) {
+            if let Err(error) = self.explored.fill(miss) {
                 let moves = counterexample::moves_to(&self.explored, state);
-                return Err(Counterexample::error(fault, moves));
+                return Err(Counterexample::error(error, moves));
             }
         }
     }
@@ -335,18 +344,18 @@ impl<'a> BreadthFirst<'a> {
         let workers = &mut self.workers[..threads];
         let found: Vec<_> = workers
             .iter_mut()
-            .map(|it| std::mem::take(&mut it.found))
+            .map(|owner| std::mem::take(&mut owner.found))
             .collect();
 
         let model = &self.explored.model;
-        let parts = Mutex::new(self.explored.parts.iter_mut().enumerate());
+        let shards = Mutex::new(self.explored.parts.iter_mut().enumerate());
         on_threads(workers, &|worker| {
-            while let Some((nth, part)) = next(&parts) {
-                let found: Vec<&Found> = found.iter().map(|found| &found[nth]).collect();
-                found::store(&found, &mut part.rows, &mut |step, stored, row| {
-                    part.parents.push(batch[step.order.0 as usize]);
+            while let Some((shard_index, shard)) = next(&shards) {
+                let found: Vec<&Found> = found.iter().map(|found| &found[shard_index]).collect();
+                found::store(&found, &mut shard.rows, &mut |step, stored, row| {
+                    shard.parents.push(batch[step.order.0 as usize]);
                     if step.touched != 0 {
-                        worker.judge(model, id(nth, stored), row, step);
+                        worker.judge(model, id(shard_index, stored), row, step);
                     }
                 });
             }
@@ -366,33 +375,35 @@ impl<'a> BreadthFirst<'a> {
         let mut in_steps = Vec::new();
         let mut in_states = Vec::new();
         for worker in &mut self.workers {
-            let met = std::mem::take(&mut worker.met);
+            let findings = std::mem::take(&mut worker.met);
             in_steps.extend(worker.wrong.take());
-            in_states.extend(met.wrong);
-            for (goal, at) in met.goals {
-                let known = goals.entry(goal).or_insert(at);
-                *known = at.min(*known);
+            in_states.extend(findings.wrong);
+            for (goal, witness) in findings.goals {
+                let earliest = goals.entry(goal).or_insert(witness);
+                *earliest = witness.min(*earliest);
             }
         }
         for (goal, (_, state)) in goals {
             self.goals.entry(goal).or_insert(state);
         }
 
-        let in_step = in_steps.into_iter().min_by_key(|it| it.0);
-        let in_state = in_states.into_iter().min_by_key(|it| it.0);
+        let in_step = in_steps.into_iter().min_by_key(|candidate| candidate.0);
+        let in_state = in_states.into_iter().min_by_key(|candidate| candidate.0);
         // A step comes before the state that it leads to, so it wins a tie.
-        if let Some((order, wrong)) = in_step
-            && in_state.as_ref().is_none_or(|it| order <= it.0)
+        if let Some((order, violation)) = in_step
+            && in_state
+                .as_ref()
+                .is_none_or(|candidate| order <= candidate.0)
         {
             let state = batch[order.0 as usize];
             let moves = counterexample::moves_past(&self.explored, state, order.1 as usize);
-            return Err(Counterexample::new(wrong, moves));
+            return Err(Counterexample::new(violation, moves));
         }
 
         match in_state {
-            Some((_, wrong, state)) => {
+            Some((_, violation, state)) => {
                 let moves = counterexample::moves_to(&self.explored, state);
-                Err(Counterexample::new(wrong, moves))
+                Err(Counterexample::new(violation, moves))
             }
             None => Ok(()),
         }
@@ -415,9 +426,9 @@ impl Worker {
     }
 
     #[inline]
-    fn expand(&mut self, model: &Model<'_>, here: &[u64], position: u32) {
-        match model.expand(here, &mut self.successors) {
-            Ok(()) => self.note(model, here, position),
+    fn expand(&mut self, model: &Model<'_>, source: &[u64], position: u32) {
+        match model.expand(source, &mut self.successors) {
+            Ok(()) => self.note(model, source, position),
             Err(_) => self.put_off.push(position),
         }
     }
@@ -425,33 +436,34 @@ impl Worker {
     /// Checks the steps from a state, and distributes its successors to the batches of their
     /// shards.
     #[inline]
-    fn note(&mut self, model: &Model<'_>, here: &[u64], position: u32) {
+    fn note(&mut self, model: &Model<'_>, source: &[u64], position: u32) {
         let Successors { rows, edges, .. } = &self.successors;
         self.transitions += edges.len() as u64;
-        if model.may_end(here, edges) {
-            self.ends.note(model.layout, here);
+        if model.may_end(source, edges) {
+            self.ends.note(model.layout, source);
         }
 
         let is_network = model.question.drive.is_network();
-        for (nth, (row, edge)) in (0..).zip(rows.chunks_exact(model.layout.width).zip(edges)) {
+        for (edge_index, (row, edge)) in (0..).zip(rows.chunks_exact(model.layout.width).zip(edges))
+        {
             let transition = model.table.transition(model.of(*edge).1);
-            let order = (position, nth);
+            let order = (position, edge_index);
 
-            let is_quiet = transition.breaks.is_none()
+            let needs_no_check = transition.breaks.is_none()
                 && transition.between.is_empty()
                 && !transition.is_followed;
-            if self.wrong.is_none() && (is_network || !is_quiet) {
-                let judge = if is_network { on_arrival } else { in_passing };
-                let wrong = judge(model, here, *edge, &mut self.properties, &mut self.steps);
-                self.wrong = wrong.map(|wrong| (order, wrong));
+            if self.wrong.is_none() && (is_network || !needs_no_check) {
+                let check = if is_network { on_arrival } else { in_passing };
+                let violation = check(model, source, *edge, &mut self.properties, &mut self.steps);
+                self.wrong = violation.map(|violation| (order, violation));
             }
 
             // Instant deliveries may change any actor, so all groups of claims have to be checked.
-            let touched = if is_network { !0 } else { transition.touched };
+            let affected = if is_network { !0 } else { transition.touched };
             let step = FoundStep {
                 hash: hash(row),
                 order,
-                touched: touched | model.table.watching,
+                touched: affected | model.table.watching,
             };
             self.found[part_of(step.hash)].add(step, row);
         }
@@ -460,9 +472,9 @@ impl Worker {
     /// Checks a newly stored state.
     #[inline]
     fn judge(&mut self, model: &Model<'_>, state: StateId, row: &[u64], step: &FoundStep) {
-        let mut see = |verdict: &Judgment| self.met.add(verdict, step.order, state);
-        let properties = &mut self.properties;
-        properties.judge(step.touched, &model.table, model.layout, row, &mut see);
+        let mut record = |results: &Judgment| self.met.add(results, step.order, state);
+        let checker = &mut self.properties;
+        checker.judge(step.touched, &model.table, model.layout, row, &mut record);
     }
 }
 
@@ -471,23 +483,23 @@ impl Worker {
 #[cold]
 fn in_passing(
     model: &Model<'_>,
-    here: &[u64],
+    source: &[u64],
     edge: Edge,
-    properties: &mut Properties,
-    steps: &mut Steps,
+    state_checker: &mut Properties,
+    step_checker: &mut Steps,
 ) -> Option<Violation> {
     let Model { table, layout, .. } = model;
     let (actor, id) = model.of(edge);
     let transition = table.transition(id);
-    let mut wrong = transition.breaks.map(Violation::Claim);
+    let mut violation = transition.breaks.map(Violation::Claim);
 
-    let mut before = here.to_vec();
-    let mut row = here.to_vec();
+    let mut before = source.to_vec();
+    let mut row = source.to_vec();
     model.take(&mut row, edge);
 
     let mut sent = 0;
     let last = (transition.local, transition.sends.len());
-    for (nth, (local, sends)) in transition.between.iter().chain([&last]).enumerate() {
+    for (index, (local, sends)) in transition.between.iter().chain([&last]).enumerate() {
         layout.set_local(&mut row, actor, *local);
         model
             .send(&mut row, &transition.sends[sent..*sends])
@@ -495,28 +507,28 @@ fn in_passing(
         sent = *sends;
 
         if transition.is_followed {
-            wrong = wrong.or_else(|| steps.broken(table, *layout, &before, &row));
+            violation = violation.or_else(|| step_checker.broken(table, *layout, &before, &row));
             layout.set_local(&mut before, actor, *local);
         }
 
         // The state after the step is checked when it is stored.
-        if nth < transition.between.len() {
-            properties.judge(!0, table, *layout, &row, &mut |verdict| {
-                wrong = wrong.take().or_else(|| verdict.violation.clone());
+        if index < transition.between.len() {
+            state_checker.judge(!0, table, *layout, &row, &mut |results| {
+                violation = violation.take().or_else(|| results.violation.clone());
             });
         }
     }
-    wrong
+    violation
 }
 
 /// Like [`check_within_transition`], but for `Drive::Network`, where a transition also includes the
 /// instant deliveries that follow it.
 fn on_arrival(
     model: &Model<'_>,
-    here: &[u64],
+    source: &[u64],
     edge: Edge,
-    properties: &mut Properties,
-    steps: &mut Steps,
+    state_checker: &mut Properties,
+    step_checker: &mut Steps,
 ) -> Option<Violation> {
     let Model { table, layout, .. } = model;
     let (actor, id) = model.of(edge);
@@ -524,20 +536,20 @@ fn on_arrival(
         return None;
     }
 
-    let mut before = here.to_vec();
-    let mut row = here.to_vec();
+    let mut before = source.to_vec();
+    let mut row = source.to_vec();
     model.take(&mut row, edge);
 
-    let mut wrong = None;
-    let mut see = |id, row: &[u64]| {
-        let breaks = table.transition(id).breaks.map(Violation::Claim);
-        wrong = wrong.take().or(breaks);
-        wrong = wrong
+    let mut violation = None;
+    let mut check = |id, row: &[u64]| {
+        let violated = table.transition(id).breaks.map(Violation::Claim);
+        violation = violation.take().or(violated);
+        violation = violation
             .take()
-            .or_else(|| steps.broken(table, *layout, &before, row));
+            .or_else(|| step_checker.broken(table, *layout, &before, row));
         before.copy_from_slice(row);
-        properties.judge(!0, table, *layout, row, &mut |verdict| {
-            wrong = wrong.take().or_else(|| verdict.violation.clone());
+        state_checker.judge(!0, table, *layout, row, &mut |results| {
+            violation = violation.take().or_else(|| results.violation.clone());
         });
     };
 
@@ -546,12 +558,12 @@ fn on_arrival(
     for (local, sends) in transition.between.iter().chain([&last]) {
         layout.set_local(&mut row, actor, *local);
         let sent = model.with_sent(&row, &transition.sends[..*sends]);
-        see(id, &sent.expect("the whole step is known"));
+        check(id, &sent.expect("the whole step is known"));
     }
     model
-        .arrive(&mut row, &transition.sends, &mut see)
+        .arrive(&mut row, &transition.sends, &mut check)
         .expect("the whole step is known");
-    wrong
+    violation
 }
 
 /// Runs `work` for each worker in parallel. The first one uses the calling thread.
@@ -566,6 +578,6 @@ fn on_threads(workers: &mut [Worker], work: &(dyn Fn(&mut Worker) + Sync)) {
 }
 
 /// Takes the next item from a work queue that threads share.
-fn next<T>(pieces: &Mutex<impl Iterator<Item = T>>) -> Option<T> {
-    pieces.lock().expect("a worker cannot panic").next()
+fn next<T>(jobs: &Mutex<impl Iterator<Item = T>>) -> Option<T> {
+    jobs.lock().expect("a worker cannot panic").next()
 }

@@ -68,17 +68,17 @@ pub enum Compiled {
 impl Compiled {
     /// Compiles an expression. Returns `None` if it uses something that has no integer form.
     pub fn of(expr: &Expr, cluster: &Cluster) -> Option<Compiled> {
-        let of = |expr: &Expr| Compiled::of(expr, cluster).map(Box::new);
+        let compile_child = |expr: &Expr| Compiled::of(expr, cluster).map(Box::new);
         let constant = |word| Compiled::Operand(Operand::Value(word));
 
         Some(match expr {
             Expr::Value(value) => constant(Some(word(value)).filter(|word| *word != LIST)?),
             Expr::Everyone(role) => constant(cluster.set(*role).cast_signed()),
-            Expr::Limit(at) => constant(Word::from(cluster.limits[usize::from(*at)])),
-            Expr::Local(at) => Compiled::Operand(Operand::Local(*at)),
+            Expr::Limit(index) => constant(Word::from(cluster.limits[usize::from(*index)])),
+            Expr::Local(index) => Compiled::Operand(Operand::Local(*index)),
             Expr::RegisterOf(actor, role, register) => match **actor {
                 Expr::Local(local) => Compiled::Operand(Operand::Field(local, register.0)),
-                _ => Compiled::RegisterOf(of(actor)?, role.0, register.0),
+                _ => Compiled::RegisterOf(compile_child(actor)?, role.0, register.0),
             },
 
             Expr::Function(
@@ -89,14 +89,16 @@ impl Compiled {
                 | Function::Previous
                 | Function::Alive),
                 inner,
-            ) => Compiled::Of(*function, of(inner)?),
-            Expr::Not(inner) => Compiled::Not(of(inner)?),
-            Expr::Negative(inner) => Compiled::Negative(of(inner)?),
-            Expr::BinaryFunction(BinaryFunction::Max, a, b) => Compiled::Max(of(a)?, of(b)?),
+            ) => Compiled::Of(*function, compile_child(inner)?),
+            Expr::Not(inner) => Compiled::Not(compile_child(inner)?),
+            Expr::Negative(inner) => Compiled::Negative(compile_child(inner)?),
+            Expr::BinaryFunction(BinaryFunction::Max, a, b) => {
+                Compiled::Max(compile_child(a)?, compile_child(b)?)
+            }
             // These are left to the general evaluator, which is slower but complete.
             Expr::Function(..) | Expr::BinaryFunction(..) | Expr::Conditional(..) => return None,
 
-            Expr::Binary(operator, a, b) => match (*of(a)?, *of(b)?) {
+            Expr::Binary(operator, a, b) => match (*compile_child(a)?, *compile_child(b)?) {
                 (Compiled::Operand(a), Compiled::Operand(b))
                     // `and` and `or` short-circuit, so they cannot read both operands first.
                     if !matches!(operator, Operator::And | Operator::Or) =>
@@ -122,7 +124,7 @@ impl Compiled {
                 let from = actors.next().unwrap_or(0);
                 let actors = from..from + cluster.set(role).count_ones() as u8;
                 let locals = *first..*first + names.len() as u8;
-                Compiled::Each(*each, locals, actors, of(body)?)
+                Compiled::Each(*each, locals, actors, compile_child(body)?)
             }
 
             Expr::Each(..)
@@ -187,7 +189,7 @@ impl View<'_> {
     fn operand(&self, operand: Operand, locals: &[u8; 8]) -> Option<Word> {
         match operand {
             Operand::Value(word) => Some(word),
-            Operand::Local(at) => Some(Word::from(locals[usize::from(at)])),
+            Operand::Local(index) => Some(Word::from(locals[usize::from(index)])),
             Operand::Field(local, register) => {
                 let actor = locals[usize::from(local)];
                 let word = self.everyone[usize::from(actor)][usize::from(register)];
@@ -196,15 +198,15 @@ impl View<'_> {
         }
     }
     #[inline]
-    fn function(&self, function: Function, of: Word) -> Option<Word> {
-        let actor = || u8::try_from(of).ok().map(ActorId);
+    fn function(&self, function: Function, argument: Word) -> Option<Word> {
+        let actor = || u8::try_from(argument).ok().map(ActorId);
         Some(match function {
-            Function::Count => Word::from(of.count_ones()),
-            Function::Majority => Word::from(of.count_ones() / 2 + 1),
+            Function::Count => Word::from(argument.count_ones()),
+            Function::Majority => Word::from(argument.count_ones() / 2 + 1),
             Function::Number => Word::from(self.cluster.number(actor()?)),
             Function::Next => Word::from(self.cluster.next(actor()?).0),
             Function::Previous => Word::from(self.cluster.previous(actor()?).0),
-            Function::Alive => Word::from(self.alive >> of & 1 == 1),
+            Function::Alive => Word::from(self.alive >> argument & 1 == 1),
             _ => return None,
         })
     }
@@ -230,7 +232,7 @@ impl View<'_> {
 
     fn each(
         &self,
-        each: Each,
+        quantifier: Each,
         mut names: Range<u8>,
         actors: &Range<u8>,
         body: &Compiled,
@@ -243,8 +245,8 @@ impl View<'_> {
         let mut sum = 0;
         for actor in actors.clone() {
             locals[usize::from(name)] = actor;
-            let inner = self.each(each, names.clone(), actors, body, locals)?;
-            match each {
+            let inner = self.each(quantifier, names.clone(), actors, body, locals)?;
+            match quantifier {
                 Each::Count => sum += inner,
                 Each::All if inner == 0 => return Some(0),
                 Each::Some if inner == 1 => return Some(1),
@@ -252,7 +254,7 @@ impl View<'_> {
             }
         }
 
-        Some(match each {
+        Some(match quantifier {
             Each::All => 1,
             Each::Some => 0,
             _ => sum,

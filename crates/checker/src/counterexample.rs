@@ -19,45 +19,45 @@ use simulation::world::{Rules, World};
 use std::collections::BTreeSet;
 
 /// Returns the moves that lead to a state, with the names that actors had at the start.
-pub fn moves_to(search: &Explored<'_>, state: StateId) -> Vec<Move> {
-    way_to(search, state).0
+pub fn moves_to(space: &Explored<'_>, state: StateId) -> Vec<Move> {
+    way_to(space, state).0
 }
 
 /// Returns the moves that lead to a state, followed by one of its edges.
-pub fn moves_past(search: &Explored<'_>, state: StateId, nth: usize) -> Vec<Move> {
-    let (mut moves, names) = way_to(search, state);
+pub fn moves_past(space: &Explored<'_>, state: StateId, edge_index: usize) -> Vec<Move> {
+    let (mut moves, names) = way_to(space, state);
     let mut edges = Vec::new();
-    search
+    space
         .model
-        .edges(search.row(state), &mut edges)
+        .edges(space.row(state), &mut edges)
         .expect(EXPANDED);
-    moves.push(renamed(search.model.named(edges[nth]), &names));
+    moves.push(renamed(space.model.named(edges[edge_index]), &names));
     moves
 }
 
 const EXPANDED: &str = "this state was expanded before, so all that it asks for is known";
 
 /// Returns the moves that lead to a state, and the original name of each of its actors.
-fn way_to(search: &Explored<'_>, state: StateId) -> (Vec<Move>, Vec<u8>) {
+fn way_to(space: &Explored<'_>, state: StateId) -> (Vec<Move>, Vec<u8>) {
     let mut states = vec![state];
     let mut first = state;
-    while search.parent(first) != first {
-        first = search.parent(first);
+    while space.parent(first) != first {
+        first = space.parent(first);
         states.push(first);
     }
 
-    let (permutation, begun) = &search.first[&first];
-    let mut names = inverse(search.model.who(*permutation));
-    let mut moves = begun.clone();
+    let (permutation, initial_moves) = &space.first[&first];
+    let mut names = inverse(space.model.who(*permutation));
+    let mut moves = initial_moves.clone();
 
     for pair in states.windows(2).rev() {
-        let (one, permutation) = step_to(search, pair[1], pair[0]);
-        moves.push(renamed(one, &names));
+        let (mv, permutation) = step_to(space, pair[1], pair[0]);
+        moves.push(renamed(mv, &names));
 
         // The permutation moves each actor to a new position, and its original name goes with it.
         let mut next = vec![0; names.len()];
-        for (nth, place) in search.model.who(permutation).iter().enumerate() {
-            next[usize::from(*place)] = names[nth];
+        for (old_position, new_position) in space.model.who(permutation).iter().enumerate() {
+            next[usize::from(*new_position)] = names[old_position];
         }
         names = next;
     }
@@ -67,36 +67,36 @@ fn way_to(search: &Explored<'_>, state: StateId) -> (Vec<Move>, Vec<u8>) {
 /// Finds the first step from one state to another. Returns it with the actor names of the former,
 /// and the permutation that sorts the actors of the latter. Only parents are stored, so the step
 /// has to be recomputed.
-fn step_to(search: &Explored<'_>, from: StateId, to: StateId) -> (Move, usize) {
-    let model = &search.model;
+fn step_to(space: &Explored<'_>, from: StateId, to: StateId) -> (Move, usize) {
+    let model = &space.model;
     let mut edges = Vec::new();
-    model.edges(search.row(from), &mut edges).expect(EXPANDED);
+    model.edges(space.row(from), &mut edges).expect(EXPANDED);
 
     for edge in edges {
-        let mut row = search.row(from).to_vec();
+        let mut row = space.row(from).to_vec();
         let permutation = model
             .follow(&mut row, edge, &mut Default::default())
             .expect(EXPANDED);
 
-        if row == search.row(to) {
+        if row == space.row(to) {
             return (model.named(edge), permutation);
         }
     }
     unreachable!("a state was found by a step from its parent")
 }
 
-fn inverse(who: &[u8]) -> Vec<u8> {
-    let mut inverse = vec![0; who.len()];
+fn inverse(permutation: &[u8]) -> Vec<u8> {
+    let mut inverse = vec![0; permutation.len()];
     (0u8..)
-        .zip(who)
-        .for_each(|(nth, place)| inverse[usize::from(*place)] = nth);
+        .zip(permutation)
+        .for_each(|(source, target)| inverse[usize::from(*target)] = source);
     inverse
 }
 
 /// Replaces the actors in a move by their original names.
-fn renamed(mut one: Move, names: &[u8]) -> Move {
+fn renamed(mut mv: Move, names: &[u8]) -> Move {
     let rename = |actor: &mut ActorId| *actor = ActorId(names[usize::from(actor.0)]);
-    match &mut one {
+    match &mut mv {
         Move::Receive {
             from, to, message, ..
         }
@@ -108,9 +108,9 @@ fn renamed(mut one: Move, names: &[u8]) -> Move {
             *message = permuted_message(message, names);
         }
 
-        Move::Act(actor, _, chosen) => {
+        Move::Act(actor, _, argument) => {
             rename(actor);
-            *chosen = chosen.take().map(|chosen| permuted(&chosen, names));
+            *argument = argument.take().map(|argument| permuted(&argument, names));
         }
 
         Move::Handle(actor)
@@ -118,15 +118,16 @@ fn renamed(mut one: Move, names: &[u8]) -> Move {
         | Move::Restart(actor)
         | Move::CrashAndRestart(actor) => rename(actor),
     }
-    one
+    mv
 }
 
 /// Whether a move chooses the initial value of a register.
-fn begins(rules: Rules<'_>, one: &Move) -> bool {
-    let Move::Act(actor, ran, _) = one else {
+fn begins(rules: Rules<'_>, mv: &Move) -> bool {
+    let Move::Act(actor, rule_indices, _) = mv else {
         return false;
     };
-    ran.first()
+    rule_indices
+        .first()
         .and_then(|rule| rules.role(*actor).rules[usize::from(*rule)].begins())
         .is_some()
 }
@@ -135,42 +136,41 @@ fn begins(rules: Rules<'_>, one: &Move) -> bool {
 /// initial values stay; the predicate gets the other moves, and a specification that starts after
 /// those choices.
 pub fn shortened(
-    question: &Question<'_>,
+    spec: &Question<'_>,
     mut moves: Vec<Move>,
-    ends: &dyn Fn(&Question<'_>, &[Move]) -> bool,
+    still_reproduces: &dyn Fn(&Question<'_>, &[Move]) -> bool,
 ) -> Vec<Move> {
-    let choices = moves
-        .iter()
-        .take_while(|one| begins(question.rules, one))
-        .count();
+    let choices = moves.iter().take_while(|mv| begins(spec.rules, mv)).count();
     let rest = moves.split_off(choices);
 
-    let mut start = question.start.clone();
-    if replay(question.rules, &mut start, &moves, question.drive).is_ok() {
-        let question = Question {
+    let mut start = spec.start.clone();
+    if replay(spec.rules, &mut start, &moves, spec.drive).is_ok() {
+        let spec = Question {
             start,
-            ..question.clone()
+            ..spec.clone()
         };
-        moves.extend(without_needless(rest, &|fewer| ends(&question, fewer)));
+        moves.extend(without_needless(rest, &|fewer| {
+            still_reproduces(&spec, fewer)
+        }));
     }
     moves
 }
 
 /// Removes moves until no single one can be removed. As in delta debugging, it tries large chunks
 /// first and halves their size.
-fn without_needless(mut moves: Vec<Move>, ends: &dyn Fn(&[Move]) -> bool) -> Vec<Move> {
+fn without_needless(mut moves: Vec<Move>, still_reproduces: &dyn Fn(&[Move]) -> bool) -> Vec<Move> {
     loop {
         let before = moves.len();
         let mut size = (moves.len() / 2).max(1);
         while size > 0 {
-            let mut at = 0;
-            while at < moves.len() {
+            let mut start = 0;
+            while start < moves.len() {
                 let mut fewer = moves.clone();
-                fewer.drain(at..(at + size).min(moves.len()));
-                if ends(&fewer) {
+                fewer.drain(start..(start + size).min(moves.len()));
+                if still_reproduces(&fewer) {
                     moves = fewer;
                 } else {
-                    at += size;
+                    start += size;
                 }
             }
             size /= 2;
@@ -184,77 +184,85 @@ fn without_needless(mut moves: Vec<Move>, ends: &dyn Fn(&[Move]) -> bool) -> Vec
 }
 
 /// Whether a claim holds at the end of a run. `None` if the run cannot be replayed.
-pub fn holds_after(question: &Question<'_>, claim: ClaimId, moves: &[Move]) -> Option<bool> {
-    let mut world = question.start.clone();
-    for one in moves {
+pub fn holds_after(spec: &Question<'_>, claim: ClaimId, moves: &[Move]) -> Option<bool> {
+    let mut world = spec.start.clone();
+    for mv in moves {
         let before = world.clone();
-        steps(question.rules, &mut world, one, question.drive).ok()?;
-        has_room(question, &before, &world).then_some(())?;
+        steps(spec.rules, &mut world, mv, spec.drive).ok()?;
+        has_room(spec, &before, &world).then_some(())?;
     }
 
-    let claim = &question.rules.program.claims[claim];
-    claims::holds_in(question.rules, &claim.condition, &world).ok()
+    let claim = &spec.rules.program.claims[claim];
+    claims::holds_in(spec.rules, &claim.condition, &world).ok()
 }
 
 /// Whether a run ends in this violation: with its last move or, for a runtime error, with a step
 /// that can happen next.
-pub fn goes_wrong(question: &Question<'_>, wrong: &Violation, moves: &[Move]) -> bool {
-    let mut world = question.start.clone();
-    let mut does = moves.is_empty() && is_wrong(question, wrong, &world, &world);
+pub fn goes_wrong(spec: &Question<'_>, violation: &Violation, moves: &[Move]) -> bool {
+    let mut world = spec.start.clone();
+    let mut reproduces = moves.is_empty() && is_wrong(spec, violation, &world, &world);
 
-    for (nth, one) in (1..).zip(moves) {
+    for (move_number, mv) in (1..).zip(moves) {
         let mut before = world.clone();
-        let Ok(steps) = steps(question.rules, &mut world, one, question.drive) else {
+        let Ok(steps) = steps(spec.rules, &mut world, mv, spec.drive) else {
             return false;
         };
-        if !has_room(question, &before, &world) {
+        if !has_room(spec, &before, &world) {
             return false;
         }
 
         // The last move may consist of several steps, and any of them may be the violation.
-        for step in steps.into_iter().filter(|_| nth == moves.len()) {
+        for step in steps.into_iter().filter(|_| move_number == moves.len()) {
             let previous = before.clone();
             before
-                .apply(question.rules, step)
+                .apply(spec.rules, step)
                 .expect("it was taken a moment ago");
-            does |= is_wrong(question, wrong, &previous, &before);
+            reproduces |= is_wrong(spec, violation, &previous, &before);
         }
     }
 
-    does || (matches!(wrong, Violation::Error(_)) && asks_in_vain(question, world))
+    reproduces || (matches!(violation, Violation::Error(_)) && asks_in_vain(spec, world))
 }
 
 /// Whether a step respects the capacity of channels. One that is overfull already must not grow.
-pub fn has_room(question: &Question<'_>, before: &World, after: &World) -> bool {
-    let Some(most) = question.within.per_channel else {
+pub fn has_room(spec: &Question<'_>, before: &World, after: &World) -> bool {
+    let Some(capacity) = spec.within.per_channel else {
         return true;
     };
 
-    let held = |world: &World, channel: &Channel| {
-        let on = world
+    let occupancy = |world: &World, channel: &Channel| {
+        let on_channel = world
             .flying
             .iter()
-            .filter(|it| it.channel(question.rules) == *channel);
+            .filter(|envelope| envelope.channel(spec.rules) == *channel);
         // With duplicates, the search merges identical messages, so they count once.
-        if question.faults.duplicates {
-            on.map(|it| &it.message).collect::<BTreeSet<_>>().len()
+        if spec.faults.duplicates {
+            on_channel
+                .map(|envelope| &envelope.message)
+                .collect::<BTreeSet<_>>()
+                .len()
         } else {
-            on.count()
+            on_channel.count()
         }
     };
 
-    let mut channels = after.flying.iter().map(|it| it.channel(question.rules));
-    channels.all(|channel| held(after, &channel) <= held(before, &channel).max(usize::from(most)))
+    let mut channels = after
+        .flying
+        .iter()
+        .map(|envelope| envelope.channel(spec.rules));
+    channels.all(|channel| {
+        occupancy(after, &channel) <= occupancy(before, &channel).max(usize::from(capacity))
+    })
 }
 
 /// Whether a step that is possible in `start` causes a runtime error.
-fn asks_in_vain(question: &Question<'_>, start: World) -> bool {
-    let question = Question {
+fn asks_in_vain(spec: &Question<'_>, start: World) -> bool {
+    let spec = Question {
         start,
         reduced: false,
-        ..question.clone()
+        ..spec.clone()
     };
-    let Ok(mut model) = Model::new(&question) else {
+    let Ok(mut model) = Model::new(&spec) else {
         return true;
     };
 
@@ -267,20 +275,20 @@ fn asks_in_vain(question: &Question<'_>, start: World) -> bool {
     false
 }
 
-fn is_wrong(question: &Question<'_>, wrong: &Violation, before: &World, after: &World) -> bool {
-    let rules = question.rules;
+fn is_wrong(spec: &Question<'_>, violation: &Violation, before: &World, after: &World) -> bool {
+    let rules = spec.rules;
     let holds = |claim: &Claim, before: &World| match claim.kind.decided_by() {
         DecidedBy::Nothing | DecidedBy::States => claims::holds_in(rules, &claim.condition, after),
         DecidedBy::Steps => claims::keeps_in(rules, claim, before, after),
         DecidedBy::Futures => Ok(true),
     };
 
-    match wrong {
+    match violation {
         Violation::Error(_) => rules
             .program
             .claims
             .iter()
-            .any(|it| holds(it, after).is_err()),
+            .any(|any_claim| holds(any_claim, after).is_err()),
         Violation::Claim(claim) => holds(&rules.program.claims[*claim], before) == Ok(false),
     }
 }

@@ -99,12 +99,12 @@ impl Dead {
         match miss {
             Miss::Use(number, local) => {
                 let InFlight { to, message, .. } = table.message(number);
-                let used = if table.is_asked(message.name) {
+                let relevance = if table.is_asked(message.name) {
                     Use::Alive
                 } else {
                     actor(*to, local).use_of(message, table)
                 };
-                self.bytes += put(&mut self.uses, number, local, used);
+                self.bytes += put(&mut self.uses, number, local, relevance);
             }
 
             Miss::Answers(number, local) => {
@@ -158,7 +158,7 @@ enum Guards {
 impl Receiver<'_> {
     /// Returns the effect that `message` can still have.
     fn use_of(&self, message: &Message, table: &Transitions<'_>) -> Use {
-        let mut best = Use::Dead;
+        let mut relevance = Use::Dead;
         for rule in self.program.roles[self.role].rules_for(message.name) {
             match self.guards(rule, &message.carries) {
                 Guards::MayFail => return Use::Alive,
@@ -168,16 +168,16 @@ impl Receiver<'_> {
             }
 
             // A reply that a claim observes is never dead.
-            let mut is_seen = false;
+            let mut is_observed = false;
             visit::sends(&rule.body, &mut |name, _, _| {
-                is_seen |= table.is_asked(name);
+                is_observed |= table.is_asked(name);
             });
-            if is_seen || !answers_only(&rule.body, message.carries.len()) {
+            if is_observed || !answers_only(&rule.body, message.carries.len()) {
                 return Use::Alive;
             }
-            best = Use::Answers;
+            relevance = Use::Answers;
         }
-        best
+        relevance
     }
 
     /// Whether every reply to `message` by an actor of `role` is dead when it reaches this actor.
@@ -188,10 +188,10 @@ impl Receiver<'_> {
                 // Only the values that a reply copies from the message are known. The others become
                 // `none`, which never rules out a guard.
                 let copied = carried.iter().map(|value| match value {
-                    Expr::Local(at) => message.carries.get(usize::from(*at)).cloned(),
+                    Expr::Local(index) => message.carries.get(usize::from(*index)).cloned(),
                     _ => None,
                 });
-                let carries: Vec<Value> = copied.map(|it| it.unwrap_or(Value::None)).collect();
+                let carries: Vec<Value> = copied.map(|copy| copy.unwrap_or(Value::None)).collect();
 
                 let mut rules = self.program.roles[self.role].rules_for(name);
                 dead &= rules.all(|rule| match self.guards(rule, &carries) {
@@ -242,29 +242,29 @@ impl Receiver<'_> {
         };
 
         let carried = carries.get(usize::from(local));
-        let (Some(Value::Number(carried)), Value::Number(held)) =
+        let (Some(Value::Number(carried)), Value::Number(current)) =
             (carried, &self.registers[register])
         else {
             return false;
         };
 
-        let is_less = match operator {
-            Operator::Equal | Operator::GreaterOrEqual => carried < held,
-            Operator::Greater => carried <= held,
+        let is_stale = match operator {
+            Operator::Equal | Operator::GreaterOrEqual => carried < current,
+            Operator::Greater => carried <= current,
             _ => false,
         };
-        is_less && self.is_declared(Never::Decreases, register)
+        is_stale && self.is_declared(Never::Decreases, register)
     }
 
     /// Whether the protocol declares this step invariant for a register of the actor.
     fn is_declared(&self, never: Never, register: RegisterId) -> bool {
-        let of = u8::try_from(self.role)
+        let target = u8::try_from(self.role)
             .ok()
             .map(|role| (RoleId(role), register));
         self.program
             .claims
             .iter()
-            .any(|claim| claim.never() == Some(never) && claim.register == of)
+            .any(|claim| claim.never() == Some(never) && claim.register == target)
     }
 }
 
@@ -281,11 +281,11 @@ fn is_idle(block: &[Statement]) -> bool {
 
 /// Whether a block only says something and replies to the sender, who is in the local
 /// `sender_local`. (The locals of a rule are the carried values, followed by the sender.)
-fn answers_only(block: &[Statement], sender: usize) -> bool {
+fn answers_only(block: &[Statement], sender_local: usize) -> bool {
     block.iter().all(|statement| match &statement.does {
         Instruction::Say(parts) => parts.iter().all(is_said_safely),
         Instruction::Send(_, carried, Expr::Local(to), _) => {
-            usize::from(*to) == sender && carried.iter().all(Expr::always_has_a_value)
+            usize::from(*to) == sender_local && carried.iter().all(Expr::always_has_a_value)
         }
         _ => false,
     })

@@ -21,10 +21,12 @@ pub struct Ends {
 impl Ends {
     /// Creates an empty counter.
     pub fn of(table: &Transitions<'_>) -> Ends {
-        let asked = table.program().outcome.map(|(role, _)| usize::from(role.0));
+        let outcome_role = table.program().outcome.map(|(role, _)| usize::from(role.0));
         let actors = 0..table.actors();
         Ends {
-            actors: actors.filter(|it| Some(table.role(*it)) == asked).collect(),
+            actors: actors
+                .filter(|actor| Some(table.role(*actor)) == outcome_role)
+                .collect(),
             key: Vec::new(),
             counts: FxHashMap::default(),
         }
@@ -55,15 +57,18 @@ impl Ends {
             let values: Vec<&Value> = key.iter().map(value).collect();
             let has_names = values.iter().any(|value| names_actors(value));
             // The first permutation is the identity.
-            let most = if has_names { usize::MAX } else { 1 };
+            let n_permutations = if has_names { usize::MAX } else { 1 };
 
-            let mut words = BTreeSet::new();
-            for who in model.permutations().take(most) {
-                let all: Vec<Value> = values.iter().map(|value| permuted(value, who)).collect();
-                words.insert(claims::outcome_of(model.table.rules, all.iter()));
+            let mut texts = BTreeSet::new();
+            for permutation in model.permutations().take(n_permutations) {
+                let images: Vec<Value> = values
+                    .iter()
+                    .map(|value| permuted(value, permutation))
+                    .collect();
+                texts.insert(claims::outcome_of(model.table.rules, images.iter()));
             }
-            for word in words {
-                *outcomes.entry(word).or_default() += count;
+            for text in texts {
+                *outcomes.entry(text).or_default() += count;
             }
         }
     }

@@ -126,21 +126,21 @@ type Way = Vec<(u32, usize)>;
 /// Checks all `eventually` claims. They are undecided if there are too many states. Messages may
 /// get lost if the specification allows losses; with `fair_losses`, some arrive in the end.
 pub fn search(
-    question: &Question<'_>,
+    spec: &Question<'_>,
     fair_losses: bool,
-    bounds: Bounds,
+    limits: Bounds,
     progress: &mut OnProgress<'_>,
 ) -> Finding {
     let mut states = 0;
     let mut transitions = 0;
-    let mut count = |visited: u64, steps: u64| {
+    let mut record_progress = |visited: u64, steps: u64| {
         (states, transitions) = (visited, steps);
         progress(visited, steps)
     };
 
-    let finding = match happen(question, fair_losses, bounds, &mut count) {
+    let finding = match happen(spec, fair_losses, limits, &mut record_progress) {
         Ok(complete) => {
-            let claims = question.rules.program.claims_of(&ClaimKind::Eventually);
+            let claims = spec.rules.program.claims_of(&ClaimKind::Eventually);
             let undecided = claims.map(|(id, _)| id).filter(|_| !complete).collect();
             Finding {
                 complete,
@@ -148,7 +148,7 @@ pub fn search(
                 ..Finding::default()
             }
         }
-        Err(broken) => broken.into(),
+        Err(counterexample) => counterexample.into(),
     };
 
     Finding {
@@ -164,52 +164,55 @@ pub fn search(
 ///
 /// Returns a lasso if a goal need not be reached: a run to a loop, and the loop.
 fn happen(
-    question: &Question<'_>,
+    spec: &Question<'_>,
     fair_losses: bool,
-    bounds: Bounds,
+    limits: Bounds,
     progress: &mut OnProgress<'_>,
 ) -> Result<bool, Counterexample> {
     // A message that may get lost may as well stay in flight forever, unless resending it
     // guarantees an arrival. In all other cases, every arrival has to be a transition.
-    let loses_nothing = !question.faults.losses || fair_losses;
+    let loses_nothing = !spec.faults.losses || fair_losses;
     let program = Program {
         loses_nothing,
-        ..question.rules.program.clone()
+        ..spec.rules.program.clone()
     };
 
-    let question = Question {
+    let spec = Question {
         rules: Rules {
             program: &program,
-            cluster: question.rules.cluster,
+            cluster: spec.rules.cluster,
         },
         faults: Faults {
             duplicates: false,
             isolates: false,
-            ..question.faults
+            ..spec.faults
         },
         possibles: false,
         reduced: false,
-        ..question.clone()
+        ..spec.clone()
     };
 
-    let mut graph = Graph::new(&question)?;
+    let mut graph = Graph::new(&spec)?;
     graph.fair_losses = fair_losses;
-    if !graph.explore(bounds, progress)? {
+    if !graph.explore(limits, progress)? {
         return Ok(false);
     }
 
     for (id, claim) in program.claims_of(&ClaimKind::Eventually) {
-        for member in graph.members(claim)? {
-            let Some((moves, repeats_from)) = graph.endless(&member) else {
+        for instance in graph.members(claim)? {
+            let Some((moves, loop_start)) = graph.endless(&instance) else {
                 continue;
             };
 
-            let endless = Some(Endless {
-                members: member.of,
-                repeats_from,
+            let lasso = Some(Endless {
+                members: instance.of,
+                repeats_from: loop_start,
             });
-            let broken = Counterexample::new(Violation::Claim(id), moves);
-            return Err(Counterexample { endless, ..broken });
+            let counterexample = Counterexample::new(Violation::Claim(id), moves);
+            return Err(Counterexample {
+                endless: lasso,
+                ..counterexample
+            });
         }
     }
     Ok(true)
@@ -223,37 +226,39 @@ fn happen(
 ///
 /// Returns a shortest run to a state from which a goal has become unreachable.
 pub fn stays_possible(
-    question: &Question<'_>,
-    bounds: Bounds,
+    spec: &Question<'_>,
+    limits: Bounds,
     progress: &mut OnProgress<'_>,
 ) -> Result<Vec<ClaimId>, Counterexample> {
-    let question = Question {
+    let spec = Question {
         possibles: false,
         reduced: false,
-        ..question.clone()
+        ..spec.clone()
     };
 
-    let claims = || question.rules.program.claims_of(&ClaimKind::Possible);
-    let mut graph = Graph::new(&question)?;
-    if bounds.states == 0 || !graph.explore(bounds, progress)? {
+    let claims = || spec.rules.program.claims_of(&ClaimKind::Possible);
+    let mut graph = Graph::new(&spec)?;
+    if limits.states == 0 || !graph.explore(limits, progress)? {
         return Ok(claims().map(|(id, _)| id).collect());
     }
 
     for (id, claim) in claims() {
-        let ends = graph
+        let targets = graph
             .holds(&claim.condition)?
             .into_iter()
             .zip(0..)
             .map(|(holds, state)| holds || graph.lacks_clicks(state));
-        let leads = graph.leading_to(ends.collect());
+        let reaches_goal = graph.leading_to(targets.collect());
 
-        let asked = match &claim.when {
+        let demanded = match &claim.when {
             Some(when) => Some(graph.holds(when)?),
             None => None,
         };
-        let is_asked = |state: usize| asked.as_ref().is_none_or(|asked| asked[state]);
+        let is_demanded = |state: usize| demanded.as_ref().is_none_or(|demanded| demanded[state]);
 
-        if let Some(stuck) = (0..leads.len()).find(|state| !leads[*state] && is_asked(*state)) {
+        if let Some(stuck) =
+            (0..reaches_goal.len()).find(|state| !reaches_goal[*state] && is_demanded(*state))
+        {
             let moves = graph.moves_to(number(stuck));
             return Err(Counterexample::new(Violation::Claim(id), moves));
         }
@@ -262,8 +267,8 @@ pub fn stays_possible(
 }
 
 impl<'a> Graph<'a> {
-    fn new(question: &'a Question<'a>) -> Computed<Graph<'a>> {
-        let model = Model::new(question)?;
+    fn new(spec: &'a Question<'a>) -> Computed<Graph<'a>> {
+        let model = Model::new(spec)?;
         Ok(Graph {
             rows: Visited::new(model.layout.width),
             model,
@@ -279,12 +284,12 @@ impl<'a> Graph<'a> {
     }
 
     /// Stores the initial states. Returns `false` if there are too many.
-    fn begin(&mut self, bounds: Bounds) -> Result<bool, Counterexample> {
-        let question = self.model.question;
-        let beginnings = Beginnings::of(question.rules, &question.start)?;
-        let all = beginnings.all(question.rules, question.drive, &question.start);
-        for (tried, (moves, world)) in all.enumerate() {
-            if tried > bounds.states {
+    fn begin(&mut self, limits: Bounds) -> Result<bool, Counterexample> {
+        let spec = self.model.question;
+        let initial = Beginnings::of(spec.rules, &spec.start)?;
+        let states = initial.all(spec.rules, spec.drive, &spec.start);
+        for (tried, (moves, world)) in states.enumerate() {
+            if tried > limits.states {
                 return Ok(false);
             }
 
@@ -309,23 +314,23 @@ impl<'a> Graph<'a> {
     /// Builds the graph breadth-first. Returns `false` if there are too many states.
     fn explore(
         &mut self,
-        bounds: Bounds,
+        limits: Bounds,
         progress: &mut OnProgress<'_>,
     ) -> Result<bool, Counterexample> {
-        if !self.begin(bounds)? {
+        if !self.begin(limits)? {
             return Ok(false);
         }
 
         let mut successors = Successors::default();
-        let mut at = 0;
+        let mut current = 0;
 
-        while at < self.rows.len() {
-            while let Err(miss) = self.model.expand(self.rows.row(at), &mut successors) {
+        while current < self.rows.len() {
+            while let Err(miss) = self.model.expand(self.rows.row(current), &mut successors) {
                 match self.model.fill(miss) {
                     Ok(true) => self.rows.widen(self.model.layout.width),
                     Ok(false) => {}
-                    Err(fault) => {
-                        return Err(Counterexample::error(fault, self.moves_to(number(at))));
+                    Err(error) => {
+                        return Err(Counterexample::error(error, self.moves_to(number(current))));
                     }
                 }
             }
@@ -334,41 +339,41 @@ impl<'a> Graph<'a> {
             for (row, edge) in rows.zip(&successors.edges) {
                 let (to, is_new) = self.rows.insert(row);
                 if is_new {
-                    self.parents.push(number(at));
-                    self.depths.push(self.depths[at] + 1);
+                    self.parents.push(number(current));
+                    self.depths.push(self.depths[current] + 1);
                 }
 
-                let duty = match self.duty(*edge) {
-                    Some(duty) => self.number_of(duty),
+                let obligation = match self.duty(*edge) {
+                    Some(obligation) => self.number_of(obligation),
                     None => NONE,
                 };
                 self.steps.push(GraphStep {
                     to: number(to),
                     is_fault: matches!(edge, Edge::Crash(..) | Edge::Lose(_)),
                     may_repeat: !matches!(edge, Edge::Crash(..) | Edge::Restart(..)),
-                    duty,
+                    duty: obligation,
                 });
             }
 
             self.first.push(self.steps.len());
-            at += 1;
+            current += 1;
 
-            if at.is_multiple_of(ROUND) {
-                let is_over = progress(at as u64, self.steps.len() as u64).is_break();
-                if is_over || self.rows.len() > bounds.states || self.bytes() > bounds.bytes {
+            if current.is_multiple_of(ROUND) {
+                let is_stopped = progress(current as u64, self.steps.len() as u64).is_break();
+                if is_stopped || self.rows.len() > limits.states || self.bytes() > limits.bytes {
                     return Ok(false);
                 }
             }
         }
 
-        let _ = progress(at as u64, self.steps.len() as u64);
+        let _ = progress(current as u64, self.steps.len() as u64);
         Ok(true)
     }
     /// Interns an obligation, and returns its id.
-    fn number_of(&mut self, duty: Duty) -> u32 {
+    fn number_of(&mut self, obligation: Duty) -> u32 {
         let next = number(self.duties.len());
-        let number = *self.duties.entry(duty).or_insert(next);
-        if self.is_strong(duty) {
+        let number = *self.duties.entry(obligation).or_insert(next);
+        if self.is_strong(obligation) {
             self.strong.insert(number);
         }
         number
@@ -419,9 +424,9 @@ impl<'a> Graph<'a> {
     }
 
     /// Whether an obligation is an action that says `fairly`, or an arrival where losses are fair.
-    fn is_strong(&self, duty: Duty) -> bool {
-        let Duty::Action(actor, rule) = duty else {
-            return matches!(duty, Duty::Delivery(..));
+    fn is_strong(&self, obligation: Duty) -> bool {
+        let Duty::Action(actor, rule) = obligation else {
+            return matches!(obligation, Duty::Delivery(..));
         };
         let table = &self.model.table;
         table.program().roles[table.role(actor)].rules[usize::from(rule)].is_fair()
@@ -435,17 +440,17 @@ impl<'a> Graph<'a> {
         self.steps_of(state)
             .iter()
             .map(|step| step.duty)
-            .filter(|duty| *duty != NONE)
+            .filter(|obligation| *obligation != NONE)
     }
 
     /// Returns, for each state, whether a condition holds for all bindings.
     fn holds(&self, condition: &Condition) -> Result<Vec<bool>, Counterexample> {
-        let mut all = Vec::new();
+        let mut truths = Vec::new();
         for state in 0..number(self.rows.len()) {
             let values = self.values(condition, state)?;
-            all.push(values.iter().all(|(_, holds)| *holds));
+            truths.push(values.iter().all(|(_, holds)| *holds));
         }
-        Ok(all)
+        Ok(truths)
     }
 
     /// Whether the bound on clicks blocks a manual action in a state. That action might lead to the
@@ -453,64 +458,68 @@ impl<'a> Graph<'a> {
     fn lacks_clicks(&self, state: u32) -> bool {
         let Model { table, layout, .. } = &self.model;
         let row = self.rows.row(state as usize);
-        let waits = |actor: usize| {
+        let has_manual_action = |actor: usize| {
             let local = layout.local(row, actor);
-            let all = table.actions(actor, local).unwrap_or_default();
-            all.iter().any(|id| table.transition(*id).is_click)
+            let actions = table.actions(actor, local).unwrap_or_default();
+            actions.iter().any(|id| table.transition(*id).is_click)
         };
-        !self.model.may_click(row) && (0..table.actors()).any(waits)
+        !self.model.may_click(row) && (0..table.actors()).any(has_manual_action)
     }
 
     /// Extends a set of states by all that can reach it without crashes and losses.
-    fn leading_to(&self, mut leads: Vec<bool>) -> Vec<bool> {
-        let mut before: Vec<Vec<u32>> = vec![Vec::new(); leads.len()];
-        for state in 0..number(leads.len()) {
+    fn leading_to(&self, mut reaches_target: Vec<bool>) -> Vec<bool> {
+        let mut predecessors: Vec<Vec<u32>> = vec![Vec::new(); reaches_target.len()];
+        for state in 0..number(reaches_target.len()) {
             for step in self.steps_of(state).iter().filter(|step| !step.is_fault) {
-                before[step.to as usize].push(state);
+                predecessors[step.to as usize].push(state);
             }
         }
 
-        let mut next: Vec<usize> = (0..leads.len()).filter(|state| leads[*state]).collect();
-        while let Some(state) = next.pop() {
-            for earlier in &before[state] {
-                if !std::mem::replace(&mut leads[*earlier as usize], true) {
-                    next.push(*earlier as usize);
+        let mut stack: Vec<usize> = (0..reaches_target.len())
+            .filter(|state| reaches_target[*state])
+            .collect();
+        while let Some(state) = stack.pop() {
+            for earlier in &predecessors[state] {
+                if !std::mem::replace(&mut reaches_target[*earlier as usize], true) {
+                    stack.push(*earlier as usize);
                 }
             }
         }
 
-        leads
+        reaches_target
     }
 
     /// Evaluates a claim in every state, for each binding of its quantified variables.
     fn members(&self, claim: &Claim) -> Result<Vec<Member>, Counterexample> {
-        let mut all: Vec<Member> = Vec::new();
+        let mut instances: Vec<Member> = Vec::new();
 
         for state in 0..number(self.rows.len()) {
             let goals = self.values(&claim.condition, state)?;
-            let is_first = (state as usize) < self.begun.len();
-            let asked = match &claim.when {
+            let is_initial = (state as usize) < self.begun.len();
+            let demanded = match &claim.when {
                 Some(when) => Some(self.values(when, state)?),
                 None => None,
             };
 
-            for (nth, (of, holds)) in goals.into_iter().enumerate() {
+            for (index, (binding, holds)) in goals.into_iter().enumerate() {
                 if state == 0 {
-                    all.push(Member {
-                        of,
+                    instances.push(Member {
+                        of: binding,
                         missing: Vec::new(),
                         open: Vec::new(),
                         asked: Vec::new(),
                     });
                 }
 
-                all[nth].missing.push(!holds);
-                all[nth].open.push(!holds || claim.lasts);
-                let is_asked = asked.as_ref().map_or(is_first, |asked| asked[nth].1);
-                all[nth].asked.push(is_asked);
+                instances[index].missing.push(!holds);
+                instances[index].open.push(!holds || claim.lasts);
+                let is_demanded = demanded
+                    .as_ref()
+                    .map_or(is_initial, |demanded| demanded[index].1);
+                instances[index].asked.push(is_demanded);
             }
         }
-        Ok(all)
+        Ok(instances)
     }
 
     /// Returns whether a condition holds in a state, for each binding of its quantified variables.
@@ -521,71 +530,72 @@ impl<'a> Graph<'a> {
     ) -> Result<Vec<(Vec<Value>, bool)>, Counterexample> {
         let table = &self.model.table;
         let row = self.rows.row(state as usize);
-        let asked = asked_of_messages(&condition.body);
-        let seen = seen(asked, table, self.model.layout, row);
+        let observed_messages = asked_of_messages(&condition.body);
+        let seen = seen(observed_messages, table, self.model.layout, row);
 
-        let mut all = Vec::new();
-        for (of, value) in values(table.rules, condition, &seen) {
+        let mut truths = Vec::new();
+        for (binding, value) in values(table.rules, condition, &seen) {
             let value =
                 value.map_err(|error| Counterexample::error(error, self.moves_to(state)))?;
-            all.push((of, value == Value::Truth(true)));
+            truths.push((binding, value == Value::Truth(true)));
         }
-        Ok(all)
+        Ok(truths)
     }
 
     /// Finds a short fair run that, once the goal is demanded, stays in the states allowed by
     /// `may_stay`, and lacks the goal infinitely often. Returns its moves, and how many of them
     /// come before the loop.
-    fn endless(&self, member: &Member) -> Option<(Vec<Move>, usize)> {
-        let waiting = Waiting::of(self, &member.open, &member.asked);
-        let components = self.lasting_components(&waiting);
+    fn endless(&self, instance: &Member) -> Option<(Vec<Move>, usize)> {
+        let pending = Waiting::of(self, &instance.open, &instance.asked);
+        let components = self.lasting_components(&pending);
         let is_fair = self.fair(&components);
 
         let mut best: Option<(u32, Way)> = None;
-        let mut looked = 0;
+        let mut n_examined = 0;
         // States come in order of distance, so once that alone reaches the length of the best
         // lasso, no later one can be shorter.
-        for state in &waiting.order {
-            let distance = waiting.distances[*state as usize];
+        for state in &pending.order {
+            let distance = pending.distances[*state as usize];
             let length =
-                |best: &(u32, Way)| waiting.distances[best.0 as usize] as usize + best.1.len();
-            let is_over = |best| length(best) <= distance as usize || looked > LOOKED_MAX;
-            if best.as_ref().is_some_and(is_over) {
+                |best: &(u32, Way)| pending.distances[best.0 as usize] as usize + best.1.len();
+            let is_good_enough =
+                |best| length(best) <= distance as usize || n_examined > LOOKED_MAX;
+            if best.as_ref().is_some_and(is_good_enough) {
                 break;
             }
 
             let component = components[*state as usize];
-            let is_missing = member.missing[*state as usize];
+            let is_missing = instance.missing[*state as usize];
             if !is_missing || component == NONE || !is_fair[component as usize] {
                 continue;
             }
 
-            let round = self.round(*state, &components, &mut looked);
-            let is_shorter = |best| distance as usize + round.len() < length(best);
+            let cycle = self.round(*state, &components, &mut n_examined);
+            let is_shorter = |best| distance as usize + cycle.len() < length(best);
             if best.as_ref().is_none_or(is_shorter) {
-                best = Some((*state, round));
+                best = Some((*state, cycle));
             }
         }
 
-        let (state, round) = best?;
+        let (state, cycle) = best?;
 
-        let mut moves = waiting.moves_to(self, state);
-        let from = moves.len();
-        moves.extend(self.moves(&round));
-        Some((moves, from))
+        let mut moves = pending.moves_to(self, state);
+        let loop_start = moves.len();
+        moves.extend(self.moves(&cycle));
+        Some((moves, loop_start))
     }
     /// Returns the components that remain after removing the states which a strongly fair run
     /// cannot visit infinitely often.
-    fn lasting_components(&self, waiting: &Waiting) -> Vec<u32> {
-        let mut left_out = vec![false; self.rows.len()];
+    fn lasting_components(&self, pending: &Waiting) -> Vec<u32> {
+        let mut excluded = vec![false; self.rows.len()];
         loop {
-            let components = self.components(waiting, &left_out);
-            let denied = self.denied(&components);
-            if denied.is_empty() {
+            let components = self.components(pending, &excluded);
+            let unfair = self.denied(&components);
+            if unfair.is_empty() {
                 return components;
             }
-            for state in denied {
-                left_out[state as usize] = true;
+            for state in unfair {
+                excluded[state as usize] = true;
             }
         }
     }
@@ -598,79 +608,80 @@ impl<'a> Graph<'a> {
             return Vec::new();
         }
         let is_strong = |step: &&GraphStep| self.strong.contains(&step.duty);
-        let strong = |state: u32| self.steps_of(state).iter().filter(is_strong);
-        let states = (0..).zip(components).filter(|(_, it)| **it != NONE);
+        let strong_steps = |state: u32| self.steps_of(state).iter().filter(is_strong);
+        let states = (0..).zip(components).filter(|(_, id)| **id != NONE);
 
-        let mut done: FxHashSet<(u32, u32)> = FxHashSet::default();
+        let mut met: FxHashSet<(u32, u32)> = FxHashSet::default();
         for (state, component) in states.clone() {
-            let stays = strong(state).filter(|step| components[step.to as usize] == *component);
-            done.extend(stays.map(|step| (*component, step.duty)));
+            let stays =
+                strong_steps(state).filter(|step| components[step.to as usize] == *component);
+            met.extend(stays.map(|step| (*component, step.duty)));
         }
 
-        let is_denied = |(state, component): &(u32, &u32)| {
-            strong(*state).any(|step| !done.contains(&(**component, step.duty)))
+        let is_unfair = |(state, component): &(u32, &u32)| {
+            strong_steps(*state).any(|step| !met.contains(&(**component, step.duty)))
         };
-        states.filter(is_denied).map(|(state, _)| state).collect()
+        states.filter(is_unfair).map(|(state, _)| state).collect()
     }
 
     /// Returns the strongly connected component of each pending state, ignoring excluded states,
     /// crashes and restarts (Tarjan, "Depth-first search and linear graph algorithms", 1972). An
     /// explicit stack replaces recursion, because paths can be very long.
-    fn components(&self, waiting: &Waiting, left_out: &[bool]) -> Vec<u32> {
+    fn components(&self, pending: &Waiting, excluded: &[bool]) -> Vec<u32> {
         let count = self.rows.len();
         let mut components = vec![NONE; count];
-        let mut found = 0;
-        let mut lowest = vec![NONE; count];
-        let mut numbers = vec![NONE; count];
-        let mut visited = 0;
+        let mut n_components = 0;
+        let mut low_links = vec![NONE; count];
+        let mut preorder = vec![NONE; count];
+        let mut n_visited = 0;
         let mut stack: Vec<u32> = Vec::new();
         let mut path: Vec<(u32, usize)> = Vec::new();
 
-        for root in &waiting.order {
-            if numbers[*root as usize] != NONE || left_out[*root as usize] {
+        for root in &pending.order {
+            if preorder[*root as usize] != NONE || excluded[*root as usize] {
                 continue;
             }
 
             path.push((*root, 0));
             while let Some((state, next)) = path.last_mut() {
-                let at = *state as usize;
+                let current = *state as usize;
                 if *next == 0 {
-                    numbers[at] = visited;
-                    lowest[at] = visited;
-                    visited += 1;
+                    preorder[current] = n_visited;
+                    low_links[current] = n_visited;
+                    n_visited += 1;
                     stack.push(*state);
                 }
 
                 if let Some(step) = self.steps_of(*state).get(*next) {
                     *next += 1;
                     let to = step.to as usize;
-                    let is_inside = step.may_repeat && waiting.distances[to] != NONE;
-                    if !is_inside || left_out[to] {
+                    let is_inside = step.may_repeat && pending.distances[to] != NONE;
+                    if !is_inside || excluded[to] {
                         continue;
                     }
-                    if numbers[to] == NONE {
+                    if preorder[to] == NONE {
                         path.push((step.to, 0));
                     } else if components[to] == NONE {
                         // Visited but in no component yet, so it is still on the stack.
-                        lowest[at] = lowest[at].min(numbers[to]);
+                        low_links[current] = low_links[current].min(preorder[to]);
                     }
                     continue;
                 }
 
-                let low = lowest[at];
+                let low = low_links[current];
                 path.pop();
-                if let Some((before, _)) = path.last() {
-                    lowest[*before as usize] = lowest[*before as usize].min(low);
+                if let Some((parent, _)) = path.last() {
+                    low_links[*parent as usize] = low_links[*parent as usize].min(low);
                 }
 
                 // No state below this one on the stack can be reached from here, so this is a
                 // component.
-                if low == numbers[at] {
-                    let members = stack.iter().rposition(|it| *it as usize == at);
+                if low == preorder[current] {
+                    let members = stack.iter().rposition(|entry| *entry as usize == current);
                     for member in stack.drain(members.expect("it is on the stack")..) {
-                        components[member as usize] = found;
+                        components[member as usize] = n_components;
                     }
-                    found += 1;
+                    n_components += 1;
                 }
             }
         }
@@ -693,20 +704,20 @@ impl<'a> Graph<'a> {
         let is_fair = |members: &Vec<u32>| {
             // For each obligation: in how many states it is enabled, the last such state (so that
             // each counts once), and whether a step inside the component meets it.
-            let mut possible: FxHashMap<u32, (usize, u32, bool)> = FxHashMap::default();
+            let mut enabled: FxHashMap<u32, (usize, u32, bool)> = FxHashMap::default();
             for state in members {
                 let steps = self.steps_of(*state).iter();
                 for step in steps.filter(|step| step.duty != NONE) {
-                    let known = possible.entry(step.duty).or_insert((0, NONE, false));
-                    known.0 += usize::from(known.1 != *state);
-                    known.1 = *state;
-                    known.2 |= components[step.to as usize] == components[*state as usize];
+                    let tally = enabled.entry(step.duty).or_insert((0, NONE, false));
+                    tally.0 += usize::from(tally.1 != *state);
+                    tally.1 = *state;
+                    tally.2 |= components[step.to as usize] == components[*state as usize];
                 }
             }
 
-            possible
+            enabled
                 .values()
-                .all(|(count, _, is_done)| *is_done || *count < members.len())
+                .all(|(count, _, is_met)| *is_met || *count < members.len())
         };
         members.iter().map(is_fair).collect()
     }
@@ -714,48 +725,57 @@ impl<'a> Graph<'a> {
     /// Builds a short fair loop through `start`, which must be in a fair component. It greedily
     /// walks to the nearest step that meets or disables an unmet obligation, and finally back to
     /// `start`.
-    fn round(&self, start: u32, components: &[u32], looked: &mut usize) -> Way {
-        let mut way = Way::new();
-        let mut at = start;
+    fn round(&self, start: u32, components: &[u32], n_examined: &mut usize) -> Way {
+        let mut cycle = Way::new();
+        let mut current = start;
         // The obligations that were enabled in all states so far and not met, and the strong ones
         // that are enabled anywhere in the component.
-        let mut owed: Vec<u32> = self.duties_of(start).collect();
-        let is_strong = |duty: &u32| self.strong.contains(duty);
+        let mut unmet: Vec<u32> = self.duties_of(start).collect();
+        let is_strong = |obligation: &u32| self.strong.contains(obligation);
 
         if !self.strong.is_empty() {
             let component = components[start as usize];
-            let states = (0..).zip(components).filter(|(_, it)| **it == component);
-            owed.extend(
+            let states = (0..)
+                .zip(components)
+                .filter(|(_, entry)| **entry == component);
+            unmet.extend(
                 states
                     .flat_map(|(state, _)| self.duties_of(state))
                     .filter(is_strong),
             );
-            owed.sort_unstable();
-            owed.dedup();
+            unmet.sort_unstable();
+            unmet.dedup();
         }
 
-        while !owed.is_empty() || at != start {
-            let helps = |step: &GraphStep| {
-                if owed.is_empty() {
+        while !unmet.is_empty() || current != start {
+            let makes_progress = |step: &GraphStep| {
+                if unmet.is_empty() {
                     step.to == start
                 } else {
-                    let is_possible = |duty: &u32| {
-                        is_strong(duty) || self.duties_of(step.to).any(|it| it == *duty)
+                    let stays_due = |obligation: &u32| {
+                        is_strong(obligation)
+                            || self.duties_of(step.to).any(|entry| entry == *obligation)
                     };
-                    owed.contains(&step.duty) || !owed.iter().all(is_possible)
+                    unmet.contains(&step.duty) || !unmet.iter().all(stays_due)
                 }
             };
 
-            for (state, nth) in self.nearest(at, components, looked, helps) {
-                let GraphStep { to, duty, .. } = self.steps_of(state)[nth];
-                owed.retain(|it| {
-                    *it != duty && (is_strong(it) || self.duties_of(to).any(|other| other == *it))
+            for (state, step_index) in self.nearest(current, components, n_examined, makes_progress)
+            {
+                let GraphStep {
+                    to,
+                    duty: obligation,
+                    ..
+                } = self.steps_of(state)[step_index];
+                unmet.retain(|entry| {
+                    *entry != obligation
+                        && (is_strong(entry) || self.duties_of(to).any(|other| other == *entry))
                 });
-                way.push((state, nth));
-                at = to;
+                cycle.push((state, step_index));
+                current = to;
             }
         }
-        way
+        cycle
     }
 
     /// Returns the shortest path inside a component that ends with a step for which `is_target`
@@ -764,30 +784,30 @@ impl<'a> Graph<'a> {
         &self,
         from: u32,
         components: &[u32],
-        looked: &mut usize,
-        helps: impl Fn(&GraphStep) -> bool,
+        n_examined: &mut usize,
+        is_target: impl Fn(&GraphStep) -> bool,
     ) -> Way {
-        let mut before: FxHashMap<u32, (u32, usize)> = FxHashMap::default();
+        let mut parents: FxHashMap<u32, (u32, usize)> = FxHashMap::default();
         let mut queue = VecDeque::from([from]);
 
         while let Some(state) = queue.pop_front() {
-            for (nth, step) in self.steps_of(state).iter().enumerate() {
-                *looked += 1;
+            for (step_index, step) in self.steps_of(state).iter().enumerate() {
+                *n_examined += 1;
                 if !step.may_repeat || components[step.to as usize] != components[from as usize] {
                     continue;
                 }
 
-                if helps(step) {
-                    let mut way = vec![(state, nth)];
-                    while way[way.len() - 1].0 != from {
-                        way.push(before[&way[way.len() - 1].0]);
+                if is_target(step) {
+                    let mut found = vec![(state, step_index)];
+                    while found[found.len() - 1].0 != from {
+                        found.push(parents[&found[found.len() - 1].0]);
                     }
-                    way.reverse();
-                    return way;
+                    found.reverse();
+                    return found;
                 }
 
-                if step.to != from && !before.contains_key(&step.to) {
-                    before.insert(step.to, (state, nth));
+                if step.to != from && !parents.contains_key(&step.to) {
+                    parents.insert(step.to, (state, step_index));
                     queue.push_back(step.to);
                 }
             }
@@ -807,25 +827,28 @@ impl<'a> Graph<'a> {
     /// Returns the path that visits these states in order.
     fn through(&self, states: &[u32]) -> Way {
         let step = |pair: &[u32]| {
-            let nth = self
+            let step_index = self
                 .steps_of(pair[0])
                 .iter()
                 .position(|step| step.to == pair[1]);
-            (pair[0], nth.expect("there is a step from each to the next"))
+            (
+                pair[0],
+                step_index.expect("there is a step from each to the next"),
+            )
         };
         states.windows(2).map(step).collect()
     }
 
-    fn moves(&self, way: &Way) -> Vec<Move> {
+    fn moves(&self, graph_path: &Way) -> Vec<Move> {
         let mut edges = Vec::new();
-        let mut one = |(state, nth): &(u32, usize)| {
+        let mut to_move = |(state, step_index): &(u32, usize)| {
             let row = self.rows.row(*state as usize);
-            let known = self.model.edges(row, &mut edges);
-            known.expect("this state was expanded before");
-            self.model.named(edges[*nth])
+            let result = self.model.edges(row, &mut edges);
+            result.expect("this state was expanded before");
+            self.model.named(edges[*step_index])
         };
 
-        way.iter().map(&mut one).collect()
+        graph_path.iter().map(&mut to_move).collect()
     }
 }
 
@@ -843,37 +866,37 @@ struct Waiting {
 impl Waiting {
     /// Runs Dijkstra's algorithm from all states that demand the goal. Each of them starts at its
     /// own depth, so a plain breadth-first search would not do.
-    fn of(graph: &Graph<'_>, open: &[bool], asked: &[bool]) -> Waiting {
-        let count = open.len();
-        let mut waiting = Waiting {
+    fn of(graph: &Graph<'_>, may_stay: &[bool], demands_goal: &[bool]) -> Waiting {
+        let count = may_stay.len();
+        let mut pending = Waiting {
             order: Vec::new(),
             distances: vec![NONE; count],
             before: vec![NONE; count],
         };
 
-        let mut next = BinaryHeap::new();
-        for state in (0..count).filter(|state| open[*state] && asked[*state]) {
-            next.push(Reverse((graph.depths[state], number(state), number(state))));
+        let mut heap = BinaryHeap::new();
+        for state in (0..count).filter(|state| may_stay[*state] && demands_goal[*state]) {
+            heap.push(Reverse((graph.depths[state], number(state), number(state))));
         }
 
-        while let Some(Reverse((distance, state, before))) = next.pop() {
-            let at = state as usize;
-            if waiting.distances[at] != NONE {
+        while let Some(Reverse((distance, state, parent))) = heap.pop() {
+            let index = state as usize;
+            if pending.distances[index] != NONE {
                 continue;
             }
 
-            waiting.distances[at] = distance;
-            waiting.before[at] = before;
-            waiting.order.push(state);
+            pending.distances[index] = distance;
+            pending.before[index] = parent;
+            pending.order.push(state);
 
             for step in graph.steps_of(state) {
                 let to = step.to as usize;
-                if open[to] && waiting.distances[to] == NONE {
-                    next.push(Reverse((distance + 1, step.to, state)));
+                if may_stay[to] && pending.distances[to] == NONE {
+                    heap.push(Reverse((distance + 1, step.to, state)));
                 }
             }
         }
-        waiting
+        pending
     }
 
     /// Returns the moves of a shortest run that reaches a state with the goal pending.
@@ -887,17 +910,17 @@ impl Waiting {
 
 /// Follows parent links from a state to a root, which is its own parent. Returns the states from
 /// the root on.
-fn path(state: u32, before: &[u32]) -> Vec<u32> {
+fn path(state: u32, parents: &[u32]) -> Vec<u32> {
     let mut states = vec![state];
-    let mut at = state;
-    while before[at as usize] != at {
-        at = before[at as usize];
-        states.push(at);
+    let mut current = state;
+    while parents[current as usize] != current {
+        current = parents[current as usize];
+        states.push(current);
     }
     states.reverse();
     states
 }
 
-fn number(position: usize) -> u32 {
-    u32::try_from(position).expect("a search stops before it has so many")
+fn number(index: usize) -> u32 {
+    u32::try_from(index).expect("a search stops before it has so many")
 }

@@ -43,15 +43,15 @@ impl<'a> Explored<'a> {
     /// # Errors
     ///
     /// Fails if the initial state cannot be interned.
-    pub fn new(question: &'a Question<'a>) -> Result<Explored<'a>, RuntimeError> {
-        let model = Model::new(question)?;
-        let part = || VisitedPart {
+    pub fn new(spec: &'a Question<'a>) -> Result<Explored<'a>, RuntimeError> {
+        let model = Model::new(spec)?;
+        let new_shard = || VisitedPart {
             rows: Visited::new(model.layout.width),
             parents: Vec::new(),
         };
 
         Ok(Explored {
-            parts: (0..PARTS).map(|_| part()).collect(),
+            parts: (0..PARTS).map(|_| new_shard()).collect(),
             first: BTreeMap::new(),
             levels: Vec::new(),
             model,
@@ -60,7 +60,7 @@ impl<'a> Explored<'a> {
 
     /// Returns the current length of each shard.
     pub fn ends(&self) -> Vec<usize> {
-        self.parts.iter().map(|part| part.rows.len()).collect()
+        self.parts.iter().map(|shard| shard.rows.len()).collect()
     }
 
     /// The number of levels. The states of a level are equally far from the start.
@@ -69,16 +69,16 @@ impl<'a> Explored<'a> {
     }
 
     /// Returns the states at a distance from the start, always in the same order.
-    pub fn level(&self, nth: usize) -> Vec<StateId> {
+    pub fn level(&self, depth: usize) -> Vec<StateId> {
         let ends = self
             .levels
-            .get(nth + 1)
+            .get(depth + 1)
             .cloned()
             .unwrap_or_else(|| self.ends());
 
         let mut states = Vec::new();
-        for (part, (from, end)) in self.levels[nth].iter().zip(ends).enumerate() {
-            states.extend((*from..end).map(|at| id(part, at)));
+        for (shard, (from, end)) in self.levels[depth].iter().zip(ends).enumerate() {
+            states.extend((*from..end).map(|index| id(shard, index)));
         }
         states
     }
@@ -104,20 +104,20 @@ impl<'a> Explored<'a> {
         }
 
         let hash = hash(&row);
-        let part = part_of(hash);
-        let (at, is_new) = self.parts[part].rows.insert_hashed(hash, &row);
-        let state = id(part, at);
+        let shard = part_of(hash);
+        let (index, is_new) = self.parts[shard].rows.insert_hashed(hash, &row);
+        let state = id(shard, index);
 
         if is_new {
-            self.parts[part].parents.push(state);
+            self.parts[shard].parents.push(state);
             self.first.insert(state, (permutation, moves));
         }
         Ok(is_new.then_some(state))
     }
 
     fn widen(&mut self) {
-        for part in &mut self.parts {
-            part.rows.widen(self.model.layout.width);
+        for shard in &mut self.parts {
+            shard.rows.widen(self.model.layout.width);
         }
     }
 
@@ -133,18 +133,18 @@ impl<'a> Explored<'a> {
 
     /// The number of visited states.
     pub fn states(&self) -> u64 {
-        self.parts.iter().map(|part| part.rows.len() as u64).sum()
+        self.parts.iter().map(|shard| shard.rows.len() as u64).sum()
     }
 
     /// The approximate size in bytes.
     pub fn bytes(&self) -> usize {
-        let part = |part: &VisitedPart| part.rows.bytes() + part.parents.capacity() * 4;
-        self.model.bytes() + self.parts.iter().map(part).sum::<usize>()
+        let shard = |shard: &VisitedPart| shard.rows.bytes() + shard.parents.capacity() * 4;
+        self.model.bytes() + self.parts.iter().map(shard).sum::<usize>()
     }
 }
 
-pub fn id(part: usize, nth: usize) -> StateId {
-    u32::try_from(nth * PARTS + part).expect("a search stops before it has so many")
+pub fn id(shard: usize, index: usize) -> StateId {
+    u32::try_from(index * PARTS + shard).expect("a search stops before it has so many")
 }
 
 /// Returns the shard for a hash. It uses high bits, because the table inside a shard uses the low
@@ -156,8 +156,8 @@ pub fn part_of(hash: u64) -> usize {
 
 /// Returns the row of a state. Borrows only the shards, unlike [`StateSpace::row`].
 #[inline]
-pub fn row(parts: &[VisitedPart], state: StateId) -> &[u64] {
-    parts[state as usize % PARTS]
+pub fn row(shards: &[VisitedPart], state: StateId) -> &[u64] {
+    shards[state as usize % PARTS]
         .rows
         .row(state as usize / PARTS)
 }

@@ -129,9 +129,9 @@ impl Finding {
 }
 
 impl From<Counterexample> for Finding {
-    fn from(broken: Counterexample) -> Finding {
+    fn from(counterexample: Counterexample) -> Finding {
         Finding {
-            broken: Some(broken),
+            broken: Some(counterexample),
             ..Finding::default()
         }
     }

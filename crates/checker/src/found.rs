@@ -42,31 +42,36 @@ impl Found {
     }
 
     /// Removes the successors that have been visited already.
-    pub fn forget_known(&mut self, known: &Visited) {
-        let width = known.width();
-        let mut kept = 0;
-        for nth in 0..self.steps.len() {
-            if nth % FETCHED == 0 {
-                self.fetch(nth, known);
+    pub fn forget_known(&mut self, visited: &Visited) {
+        let width = visited.width();
+        let mut n_kept = 0;
+        for index in 0..self.steps.len() {
+            if index % FETCHED == 0 {
+                self.fetch(index, visited);
             }
 
-            let step = self.steps[nth];
-            let row = nth * width..(nth + 1) * width;
-            if !known.has(step.hash, &self.rows[row.clone()]) {
-                self.steps[kept] = step;
-                self.rows.copy_within(row, kept * width);
-                kept += 1;
+            let step = self.steps[index];
+            let row = index * width..(index + 1) * width;
+            if !visited.has(step.hash, &self.rows[row.clone()]) {
+                self.steps[n_kept] = step;
+                self.rows.copy_within(row, n_kept * width);
+                n_kept += 1;
             }
         }
 
-        self.steps.truncate(kept);
-        self.rows.truncate(kept * width);
+        self.steps.truncate(n_kept);
+        self.rows.truncate(n_kept * width);
     }
 
     /// Prefetches the lookups for the successors from `start` on.
     #[inline]
-    fn fetch(&self, nth: usize, known: &Visited) {
-        known.fetch(self.steps[nth..].iter().take(FETCHED).map(|step| step.hash));
+    fn fetch(&self, start: usize, visited: &Visited) {
+        visited.fetch(
+            self.steps[start..]
+                .iter()
+                .take(FETCHED)
+                .map(|step| step.hash),
+        );
     }
 
     /// Removes everything, but keeps the memory.
@@ -81,7 +86,7 @@ impl Found {
 pub fn store(
     found: &[&Found],
     visited: &mut Visited,
-    is_new: &mut impl FnMut(&FoundStep, usize, &[u64]),
+    on_new: &mut impl FnMut(&FoundStep, usize, &[u64]),
 ) {
     let width = visited.width();
     let mut stored = vec![0; found.len()];
@@ -90,26 +95,29 @@ pub fn store(
         Some((step.order, thread))
     };
 
-    while let Some((_, thread)) = (0..found.len()).filter_map(|it| next(it, &stored)).min() {
+    while let Some((_, thread)) = (0..found.len())
+        .filter_map(|source| next(source, &stored))
+        .min()
+    {
         // This thread goes on until another one has an earlier step.
         let others = (0..found.len()).filter(|other| *other != thread);
-        let other = others.filter_map(|it| next(it, &stored)).min();
+        let other = others.filter_map(|source| next(source, &stored)).min();
         let end = other.map_or(LAST, |(order, _)| order);
 
         let found = found[thread];
         let first = stored[thread];
         let rows = found.rows[first * width..].chunks_exact(width);
         let steps = (first..).zip(&found.steps[first..]).zip(rows);
-        for ((nth, step), row) in steps.take_while(|((_, step), _)| step.order < end) {
-            if nth % FETCHED == 0 {
-                found.fetch(nth, visited);
+        for ((index, step), row) in steps.take_while(|((_, step), _)| step.order < end) {
+            if index % FETCHED == 0 {
+                found.fetch(index, visited);
             }
 
             if let (number, true) = visited.insert_hashed(step.hash, row) {
-                is_new(step, number, row);
+                on_new(step, number, row);
             }
 
-            stored[thread] = nth + 1;
+            stored[thread] = index + 1;
         }
     }
 }

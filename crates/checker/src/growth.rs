@@ -38,25 +38,27 @@ pub enum Grows {
 /// Counts the distinct values among the interned local states and messages.
 pub fn of(table: &Transitions<'_>) -> Growth {
     let mut registers = BTreeMap::new();
-    for (role, described) in table.program().roles.iter().enumerate() {
-        for nth in 0..described.registers.len() {
+    for (role, definition) in table.program().roles.iter().enumerate() {
+        for register in 0..definition.registers.len() {
             let values: BTreeSet<&Value> = table
                 .locals(role)
                 .iter()
-                .map(|local| &local.registers[nth])
+                .map(|local| &local.registers[register])
                 .collect();
-            registers.insert((role, nth), values.len());
+            registers.insert((role, register), values.len());
         }
     }
 
     let mut messages: BTreeMap<MessageId, BTreeSet<&Vec<Value>>> = BTreeMap::new();
     for number in 0..table.messages() {
         let message = &table.message(number as u32).message;
-        let known = messages.entry(message.name).or_default();
-        known.insert(&message.carries);
+        let contents = messages.entry(message.name).or_default();
+        contents.insert(&message.carries);
     }
 
-    let counts = messages.into_iter().map(|(name, all)| (name, all.len()));
+    let counts = messages
+        .into_iter()
+        .map(|(name, distinct)| (name, distinct.len()));
     Growth {
         registers,
         messages: counts.collect(),

@@ -42,9 +42,9 @@ impl Blocks {
 
     /// Groups the actors whose numbers no rule or claim uses, and which are alike in `start`.
     pub fn of(program: &Program, cluster: &Cluster, start: &World) -> Blocks {
-        let mut all = Blocks::none(cluster);
+        let mut result = Blocks::none(cluster);
         let Some(numbered) = numbered(program) else {
-            return all;
+            return result;
         };
 
         let mut permutations = 1;
@@ -67,19 +67,19 @@ impl Blocks {
                     continue;
                 }
 
-                let orders: usize = (1..=actors.len()).product();
-                if permutations * orders > PERMUTATIONS_MAX {
+                let n_orders: usize = (1..=actors.len()).product();
+                if permutations * n_orders > PERMUTATIONS_MAX {
                     continue;
                 }
 
-                permutations *= orders;
+                permutations *= n_orders;
                 for actor in &actors {
-                    all.of[*actor] = Some(all.blocks.len());
+                    result.of[*actor] = Some(result.blocks.len());
                 }
-                all.blocks.push(actors);
+                result.blocks.push(actors);
             }
         }
-        all
+        result
     }
 
     /// Returns the class of an actor, if it is interchangeable with others.
@@ -122,7 +122,7 @@ impl Blocks {
     /// Hashes a value, with each interchangeable actor replaced by its class. The constants from 0
     /// to 10 are tags that tell the kinds of values apart.
     fn value_shape(&self, value: &Value, hasher: &mut SameHasher) {
-        let block = |actor: ActorId| self.of[usize::from(actor.0)];
+        let class = |actor: ActorId| self.of[usize::from(actor.0)];
         match value {
             Value::None => hasher.write_u8(0),
             Value::Number(number) => {
@@ -132,19 +132,19 @@ impl Blocks {
             Value::Word(word) => hasher.write_u16(u16::from(*word) << 8 | 2),
             Value::Truth(truth) => hasher.write_u8(7 + u8::from(*truth)),
 
-            Value::Actor(actor) => match block(*actor) {
-                Some(block) => hasher.write_u64((block as u64) << 8 | 3),
+            Value::Actor(actor) => match class(*actor) {
+                Some(class) => hasher.write_u64((class as u64) << 8 | 3),
                 None => hasher.write_u64(u64::from(actor.0) << 8 | 4),
             },
 
             Value::Set(set) => {
                 // Actors without a class count by identity; of the others, only how many each class
                 // has.
-                let fixed = members(*set).filter(|member| block(*member).is_none());
+                let fixed = members(*set).filter(|member| class(*member).is_none());
                 hasher.write_u64(fixed.fold(5, |bits, member| bits | 1 << member.0 << 1));
-                for (nth, _) in self.blocks.iter().enumerate() {
+                for (index, _) in self.blocks.iter().enumerate() {
                     let members = members(*set);
-                    let count = members.filter(|it| block(*it) == Some(nth)).count();
+                    let count = members.filter(|other| class(*other) == Some(index)).count();
                     hasher.write_u64(count as u64);
                 }
             }
@@ -155,17 +155,17 @@ impl Blocks {
                     self.value_shape(entry, hasher);
                 }
             }
-            Value::Record(all) => {
-                hasher.write_u64((all.len() as u64) << 8 | 9);
-                for entry in all {
+            Value::Record(entries) => {
+                hasher.write_u64((entries.len() as u64) << 8 | 9);
+                for entry in entries {
                     self.value_shape(entry, hasher);
                 }
             }
 
             // Adding up the hashes of the entries ignores which actor of a class has which entry.
-            Value::Table(first, all) => {
+            Value::Table(first, entries) => {
                 let mut sum = 10u64;
-                for (actor, entry) in (first.0..).map(ActorId).zip(all) {
+                for (actor, entry) in (first.0..).map(ActorId).zip(entries) {
                     let mut hasher = SameHasher::default();
                     self.value_shape(&Value::Actor(actor), &mut hasher);
                     self.value_shape(entry, &mut hasher);
@@ -178,22 +178,31 @@ impl Blocks {
 }
 
 /// Applies a permutation of the actors to a value.
-pub fn permuted(value: &Value, who: &[u8]) -> Value {
-    let whom = |actor: ActorId| ActorId(who[usize::from(actor.0)]);
+pub fn permuted(value: &Value, permutation: &[u8]) -> Value {
+    let image = |actor: ActorId| ActorId(permutation[usize::from(actor.0)]);
     match value {
-        Value::Actor(actor) => Value::Actor(whom(*actor)),
+        Value::Actor(actor) => Value::Actor(image(*actor)),
         Value::Set(set) => {
-            Value::Set(members(*set).fold(0, |set, member| set | 1 << whom(member).0))
+            Value::Set(members(*set).fold(0, |set, member| set | 1 << image(member).0))
         }
-        Value::List(list) => Value::List(list.iter().map(|entry| permuted(entry, who)).collect()),
-        Value::Record(all) => Value::Record(all.iter().map(|entry| permuted(entry, who)).collect()),
+        Value::List(list) => Value::List(
+            list.iter()
+                .map(|entry| permuted(entry, permutation))
+                .collect(),
+        ),
+        Value::Record(entries) => Value::Record(
+            entries
+                .iter()
+                .map(|entry| permuted(entry, permutation))
+                .collect(),
+        ),
 
         // Actors are swapped only with others of their role, which also have an entry in the table.
-        Value::Table(first, all) => {
-            let mut moved = all.clone();
-            for (nth, entry) in (first.0..).zip(all) {
-                let to = whom(ActorId(nth)).0 - first.0;
-                moved[usize::from(to)] = permuted(entry, who);
+        Value::Table(first, entries) => {
+            let mut moved = entries.clone();
+            for (id, entry) in (first.0..).zip(entries) {
+                let to = image(ActorId(id)).0 - first.0;
+                moved[usize::from(to)] = permuted(entry, permutation);
             }
             Value::Table(*first, moved)
         }
@@ -202,20 +211,20 @@ pub fn permuted(value: &Value, who: &[u8]) -> Value {
 }
 
 /// Applies a permutation of the actors to a message.
-pub fn permuted_message(message: &Message, who: &[u8]) -> Message {
+pub fn permuted_message(message: &Message, permutation: &[u8]) -> Message {
     let carries = message.carries.iter();
     Message {
         name: message.name,
-        carries: carries.map(|value| permuted(value, who)).collect(),
+        carries: carries.map(|value| permuted(value, permutation)).collect(),
     }
 }
 
 /// Whether a world stays the same when two actors are swapped.
-fn are_alike(world: &World, is_in_order: bool, one: usize, other: usize) -> bool {
-    let mut who: Vec<u8> = (0..).take(world.actors.len()).collect();
-    let as_it_is = seen(world, is_in_order, &who);
-    who.swap(one, other);
-    seen(world, is_in_order, &who) == as_it_is
+fn are_alike(world: &World, keeps_order: bool, actor: usize, other_actor: usize) -> bool {
+    let mut permutation: Vec<u8> = (0..).take(world.actors.len()).collect();
+    let original = seen(world, keeps_order, &permutation);
+    permutation.swap(actor, other_actor);
+    seen(world, keeps_order, &permutation) == original
 }
 
 /// A world after a permutation of the actors, in a form that can be compared.
@@ -234,43 +243,45 @@ struct PermutedMessage {
     message: Message,
 }
 
-fn seen(world: &World, is_in_order: bool, who: &[u8]) -> PermutedWorld {
-    let mut actors = vec![(false, Vec::new(), Registers::new()); who.len()];
-    for (actor, place) in world.actors.iter().zip(who) {
+fn seen(world: &World, keeps_order: bool, permutation: &[u8]) -> PermutedWorld {
+    let mut actors = vec![(false, Vec::new(), Registers::new()); permutation.len()];
+    for (actor, position) in world.actors.iter().zip(permutation) {
         let mut registers: Registers = actor
             .registers
             .iter()
-            .map(|value| permuted(value, who))
+            .map(|value| permuted(value, permutation))
             .collect();
         // The search tries every initial value, so the current one does not matter.
         for open in &actor.open {
             registers[*open] = Value::None;
         }
-        actors[usize::from(*place)] = (actor.alive, actor.open.clone(), registers);
+        actors[usize::from(*position)] = (actor.alive, actor.open.clone(), registers);
     }
 
-    let whom = |actor: ActorId| ActorId(who[usize::from(actor.0)]);
-    let sent = |waits: bool, it: &Envelope| PermutedMessage {
-        waits,
-        from: whom(it.from),
-        to: whom(it.to),
-        message: permuted_message(&it.message, who),
+    let image = |actor: ActorId| ActorId(permutation[usize::from(actor.0)]);
+    let sent = |is_queued: bool, item: &Envelope| PermutedMessage {
+        waits: is_queued,
+        from: image(item.from),
+        to: image(item.to),
+        message: permuted_message(&item.message, permutation),
     };
 
     // The order of queued messages always matters. That of messages in flight matters only if
     // channels keep order.
     let mut messages: Vec<PermutedMessage> =
-        world.flying.iter().map(|it| sent(false, it)).collect();
-    if is_in_order {
-        messages.sort_by_key(|it| (it.from, it.to));
+        world.flying.iter().map(|item| sent(false, item)).collect();
+    if keeps_order {
+        messages.sort_by_key(|item| (item.from, item.to));
     } else {
         messages.sort();
     }
 
-    for place in 0..who.len() {
-        let actor = who.iter().position(|it| usize::from(*it) == place);
-        let inbox = &world.actors[actor.unwrap_or(place)].inbox;
-        messages.extend(inbox.iter().map(|it| sent(true, it)));
+    for position in 0..permutation.len() {
+        let actor = permutation
+            .iter()
+            .position(|item| usize::from(*item) == position);
+        let inbox = &world.actors[actor.unwrap_or(position)].inbox;
+        messages.extend(inbox.iter().map(|item| sent(true, item)));
     }
 
     PermutedWorld { actors, messages }
@@ -280,43 +291,43 @@ fn seen(world: &World, is_in_order: bool, who: &[u8]) -> PermutedWorld {
 /// role the source does not show, or a loop depends on the order of its members.
 fn numbered(program: &Program) -> Option<u64> {
     let mut roles = 0;
-    let mut is_clear = true;
+    let mut are_roles_known = true;
     let mut is_ordered = false;
-    for (nth, role) in program.roles.iter().enumerate() {
-        let mut look = |expr: &Expr| match expr {
+    for (role_index, role) in program.roles.iter().enumerate() {
+        let mut inspect = |expr: &Expr| match expr {
             Expr::Function(_, inner) if expr.reads_actor_numbers() => {
                 match **inner {
-                    Expr::Me => roles |= 1 << nth,
+                    Expr::Me => roles |= 1 << role_index,
                     // A neighbour has the role of the inner actor, whose expression is visited too.
                     Expr::Function(Function::Next | Function::Previous, _) => {}
-                    _ => is_clear = false,
+                    _ => are_roles_known = false,
                 }
             }
 
-            Expr::BinaryFunction(..) if expr.reads_actor_numbers() => is_clear = false,
+            Expr::BinaryFunction(..) if expr.reads_actor_numbers() => are_roles_known = false,
             Expr::Actor(role, _) => roles |= 1 << role.0,
-            Expr::Each(Each::First | Each::Last, _, _, all, _) => {
-                is_clear &= ranked(all, &mut roles);
+            Expr::Each(Each::First | Each::Last, _, _, operands, _) => {
+                are_roles_known &= ranked(operands, &mut roles);
             }
             _ => {}
         };
 
-        let firsts = role.registers.iter().map(|register| &register.first);
+        let initial_values = role.registers.iter().map(|register| &register.first);
         let guards = role
             .rules
             .iter()
             .flat_map(|rule| &rule.guards)
             .map(|guard| &guard.condition);
         let choices = role.rules.iter().filter_map(Rule::choices);
-        for expr in firsts.chain(choices).chain(guards) {
-            visit::expressions(expr, &mut look);
+        for expr in initial_values.chain(choices).chain(guards) {
+            visit::expressions(expr, &mut inspect);
         }
 
         for rule in &role.rules {
             visit::statements(&rule.body, &mut |statement| {
-                let all = visit::of_statement(statement).into_iter();
-                for expr in all.chain(reckoned(statement)) {
-                    visit::expressions(expr, &mut look);
+                let operands = visit::of_statement(statement).into_iter();
+                for expr in operands.chain(reckoned(statement)) {
+                    visit::expressions(expr, &mut inspect);
                 }
                 is_ordered |= order::matters(program, statement);
             });
@@ -324,17 +335,17 @@ fn numbered(program: &Program) -> Option<u64> {
     }
 
     for condition in program.searched_claims().flat_map(Claim::conditions) {
-        is_clear &= in_claim(&condition.body, &mut Vec::new(), &mut roles);
+        are_roles_known &= in_claim(&condition.body, &mut Vec::new(), &mut roles);
     }
-    (is_clear && !is_ordered).then_some(roles)
+    (are_roles_known && !is_ordered).then_some(roles)
 }
 
 /// Marks the role of a set whose first or last member is taken, because numbers break ties. Returns
 /// `false` if the source does not show the role.
-fn ranked(all: &Expr, roles: &mut u64) -> bool {
-    let role = all.role_of_members();
+fn ranked(domain: &Expr, roles: &mut u64) -> bool {
+    let role = domain.role_of_members();
     role.iter().for_each(|role| *roles |= 1 << role.0);
-    role.is_some() || all.is_range()
+    role.is_some() || domain.is_range()
 }
 
 /// Returns the expressions in a sentence that may calculate with the numbers of actors. Only

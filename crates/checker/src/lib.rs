@@ -208,17 +208,15 @@ const SEED: u32 = 1;
 
 /// Runs a search with the given method.
 pub fn search(
-    question: &Question<'_>,
+    spec: &Question<'_>,
     method: Method,
-    bounds: Bounds,
+    limits: Bounds,
     on_progress: &mut OnProgress<'_>,
 ) -> Finding {
     match method {
-        Method::Every => breadth::search(question, bounds, on_progress),
-        Method::Fair { fair_losses } => {
-            eventually::search(question, fair_losses, bounds, on_progress)
-        }
-        Method::Orders(walks) => random::search(question, SEED, walks, bounds, on_progress),
-        Method::Timed(runs) => timed::search(question, SEED, runs, bounds, on_progress),
+        Method::Every => breadth::search(spec, limits, on_progress),
+        Method::Fair { fair_losses } => eventually::search(spec, fair_losses, limits, on_progress),
+        Method::Orders(walks) => random::search(spec, SEED, walks, limits, on_progress),
+        Method::Timed(runs) => timed::search(spec, SEED, runs, limits, on_progress),
     }
 }

@@ -82,9 +82,9 @@ impl Numbered {
             let message = message.clone();
 
             let channel = table.channel_of(from, to, &message);
-            let on_it = |other: &&u32| table.channel(**other) == channel;
+            let is_on_channel = |other: &&u32| table.channel(**other) == channel;
             let before = if table.program().keeps_order() {
-                messages.iter().filter(on_it).count()
+                messages.iter().filter(is_on_channel).count()
             } else {
                 0
             };
@@ -110,14 +110,16 @@ impl Numbered {
         }
 
         let mut locals = Vec::new();
-        for (nth, actor) in world.actors.iter().enumerate() {
-            let waits = actor.inbox.iter();
+        for (index, actor) in world.actors.iter().enumerate() {
+            let inbox = actor.inbox.iter();
             let local = LocalState {
                 registers: actor.registers.clone(),
                 alive: actor.alive,
-                waits: waits.map(|it| (it.from, it.message.clone())).collect(),
+                waits: inbox
+                    .map(|envelope| (envelope.from, envelope.message.clone()))
+                    .collect(),
             };
-            locals.push(table.local(table.role(nth), &local)?);
+            locals.push(table.local(table.role(index), &local)?);
         }
         Ok(Numbered { locals, messages })
     }
@@ -137,8 +139,8 @@ impl Numbered {
 
 /// Returns the number of 16-bit slots in a row: one for each actor and, if clicks are bounded, one
 /// for their count.
-fn places(question: &Question<'_>) -> usize {
-    question.start.actors.len() + usize::from(question.within.clicks.is_some())
+fn places(spec: &Question<'_>) -> usize {
+    spec.start.actors.len() + usize::from(spec.within.clicks.is_some())
 }
 
 /// A reusable buffer for the successors of a state.
@@ -157,11 +159,11 @@ impl<'a> Model<'a> {
     /// # Errors
     ///
     /// Fails if a role has too many local states.
-    pub fn new(question: &'a Question<'a>) -> Computed<Model<'a>> {
-        let mut table = Transitions::new(question);
-        let first = Numbered::of(&mut table, &question.start)?;
-        let actors = &question.start.actors;
-        let layout = Layout::new(places(question), table.messages() + ROOM);
+    pub fn new(spec: &'a Question<'a>) -> Computed<Model<'a>> {
+        let mut table = Transitions::new(spec);
+        let first = Numbered::of(&mut table, &spec.start)?;
+        let actors = &spec.start.actors;
+        let layout = Layout::new(places(spec), table.messages() + ROOM);
         let start = first.row(layout);
 
         let Faults {
@@ -169,25 +171,25 @@ impl<'a> Model<'a> {
             crashes,
             duplicates: sends_once,
             ..
-        } = question.faults;
+        } = spec.faults;
         // Only outcomes depend on whether a message without effect has arrived.
         let must_arrive = |actor: usize| {
-            let is_sure = !losses && !question.drive.is_network();
+            let is_sure = !losses && !spec.drive.is_network();
             let may_crash = crashes && table.may_crash(actor);
             table.program().outcome.is_some() && is_sure && !may_crash
         };
         let must_arrive = (0..actors.len()).map(must_arrive).collect();
 
         Ok(Model {
-            question,
+            question: spec,
             symmetry: Symmetry::new(&table),
             table,
             layout,
             start,
             sends_once,
-            has_crashes: question.has_crashes(),
+            has_crashes: spec.has_crashes(),
             must_arrive,
-            counts: question.counted_messages() != 0,
+            counts: spec.counted_messages() != 0,
             dead: Dead::default(),
         })
     }
@@ -202,8 +204,8 @@ impl<'a> Model<'a> {
             Miss::Image(..) | Miss::MessageImage(..) => self.symmetry.fill(miss, &mut self.table),
             Miss::Use(..) | Miss::Answers(..) => self.dead.fill(miss, &self.table),
             Miss::Wide => {
-                let room = self.table.messages().max(self.layout.messages() + 1) + ROOM;
-                self.layout = Layout::new(places(self.question), room);
+                let capacity = self.table.messages().max(self.layout.messages() + 1) + ROOM;
+                self.layout = Layout::new(places(self.question), capacity);
                 self.start.resize(self.layout.width, 0);
                 return Ok(true);
             }
@@ -219,10 +221,10 @@ impl<'a> Model<'a> {
     ///
     /// Fails if a role has too many local states.
     pub fn row_of(&mut self, world: &World) -> Computed<(Vec<u64>, bool)> {
-        let numbered = Numbered::of(&mut self.table, world)?;
+        let interned = Numbered::of(&mut self.table, world)?;
         let has_room = |message: &u32| (*message as usize) < self.layout.messages();
-        let is_wider = !numbered.messages.iter().all(has_room) && self.fill(Miss::Wide)?;
-        Ok((numbered.row(self.layout), is_wider))
+        let is_wider = !interned.messages.iter().all(has_room) && self.fill(Miss::Wide)?;
+        Ok((interned.row(self.layout), is_wider))
     }
 
     /// Returns the canonical row of a world, and the index of the permutation that leads to it.
@@ -257,8 +259,8 @@ impl<'a> Model<'a> {
     }
 
     /// Returns the permutation with this index, as the new position of every actor.
-    pub fn who(&self, permutation: usize) -> &[u8] {
-        self.symmetry.who(permutation)
+    pub fn who(&self, index: usize) -> &[u8] {
+        self.symmetry.who(index)
     }
 
     /// Replaces a row by its canonical form: without dead messages, and with interchangeable actors
@@ -279,13 +281,13 @@ impl<'a> Model<'a> {
     }
 
     /// Computes the canonical successors of a canonical state.
-    pub fn expand(&self, here: &[u64], out: &mut Successors) -> Result<(), Miss> {
+    pub fn expand(&self, state: &[u64], out: &mut Successors) -> Result<(), Miss> {
         out.rows.clear();
-        self.edges(here, &mut out.edges)?;
-        for nth in 0..out.edges.len() {
+        self.edges(state, &mut out.edges)?;
+        for index in 0..out.edges.len() {
             let start = out.rows.len();
-            out.rows.extend_from_slice(here);
-            self.follow(&mut out.rows[start..], out.edges[nth], &mut out.scratch)?;
+            out.rows.extend_from_slice(state);
+            self.follow(&mut out.rows[start..], out.edges[index], &mut out.scratch)?;
         }
         Ok(())
     }
@@ -316,29 +318,34 @@ impl<'a> Model<'a> {
 
     /// Replaces the contents of `edges` by the outgoing edges of a state.
     #[inline]
-    pub fn edges(&self, here: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
+    pub fn edges(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
         edges.clear();
         if self.question.keeps_order() {
-            self.arrivals_in_order(here, edges)?;
+            self.arrivals_in_order(state, edges)?;
         } else {
-            self.arrivals(here, edges)?;
+            self.arrivals(state, edges)?;
         }
 
-        self.edges_of_actors(here, edges)?;
+        self.edges_of_actors(state, edges)?;
 
         match self.question.within.per_channel {
-            Some(most) => self.keep_with_room(here, edges, usize::from(most)),
+            Some(capacity) => self.keep_with_room(state, edges, usize::from(capacity)),
             None => Ok(()),
         }
     }
 
     /// Removes the edges after which a channel would exceed its capacity.
-    fn keep_with_room(&self, here: &[u64], edges: &mut Vec<Edge>, most: usize) -> Result<(), Miss> {
+    fn keep_with_room(
+        &self,
+        state: &[u64],
+        edges: &mut Vec<Edge>,
+        capacity: usize,
+    ) -> Result<(), Miss> {
         let layout = self.layout;
         let mut kept = Vec::new();
 
         for edge in edges.iter().copied() {
-            let mut row = here.to_vec();
+            let mut row = state.to_vec();
             self.step(&mut row, edge)?;
 
             let channels: BTreeSet<usize> = layout
@@ -346,7 +353,7 @@ impl<'a> Model<'a> {
                 .map(|message| self.table.channel(message))
                 .collect();
 
-            let held = |row: &[u64], channel: usize| {
+            let count_on_channel = |row: &[u64], channel: usize| {
                 let mut count = 0;
                 layout.each(
                     row,
@@ -356,7 +363,10 @@ impl<'a> Model<'a> {
                 count
             };
             // A channel may be overfull from the start; then it just must not grow.
-            let fits = |it: usize| held(&row, it) <= most.max(held(here, it));
+            let fits = |used_channel: usize| {
+                count_on_channel(&row, used_channel)
+                    <= capacity.max(count_on_channel(state, used_channel))
+            };
 
             kept.extend(channels.into_iter().all(fits).then_some(edge));
         }
@@ -367,24 +377,24 @@ impl<'a> Model<'a> {
 
     /// Adds the edges for arrivals and losses where messages may overtake each other.
     #[inline]
-    fn arrivals(&self, here: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
+    fn arrivals(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
         let layout = self.layout;
-        for (at, word) in here[layout.locals..].iter().enumerate() {
+        for (word_index, word) in state[layout.locals..].iter().enumerate() {
             let mut rest = *word;
             while rest != 0 {
-                let message = at as u32 * 64 + rest.trailing_zeros();
+                let message = word_index as u32 * 64 + rest.trailing_zeros();
                 rest &= rest - 1;
                 // Identical messages are interchangeable, so only the last copy arrives. That also
                 // keeps the numbers of the remaining copies contiguous.
                 if let Some(copy) = self.table.known_copy(message)
                     && (copy as usize) < layout.messages()
-                    && layout.has(here, copy)
+                    && layout.has(state, copy)
                 {
                     continue;
                 }
 
                 let receiver = self.table.receiver(message);
-                let id = self.table.receive(layout.local(here, receiver), message)?;
+                let id = self.table.receive(layout.local(state, receiver), message)?;
                 let Faults {
                     duplicates, losses, ..
                 } = self.question.faults;
@@ -410,18 +420,18 @@ impl<'a> Model<'a> {
     /// Adds the edges for arrivals where channels keep order: the first message on each channel. If
     /// messages may get lost, every message that has an effect can arrive, and those before it are
     /// lost; but if every arrival is a transition, so is every loss.
-    fn arrivals_in_order(&self, here: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
+    fn arrivals_in_order(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
         let layout = self.layout;
         let losses = self.question.faults.losses;
         let may_skip = losses && !self.counts;
 
-        for message in layout.flying(here) {
+        for message in layout.flying(state) {
             edges.extend((losses && self.counts).then_some(Edge::Lose(message)));
             if !may_skip && self.table.message(message).copy > 0 {
                 continue;
             }
 
-            let local = layout.local(here, self.table.receiver(message));
+            let local = layout.local(state, self.table.receiver(message));
             let id = self.table.receive(local, message)?;
             if !may_skip || id != NOTHING {
                 edges.push(Edge::Receive(message, id));
@@ -454,24 +464,24 @@ impl<'a> Model<'a> {
 
     /// Adds the edges for actions, crashes and restarts.
     #[inline]
-    fn edges_of_actors(&self, here: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
+    fn edges_of_actors(&self, state: &[u64], edges: &mut Vec<Edge>) -> Result<(), Miss> {
         let layout = self.layout;
-        let may_click = self.may_click(here);
+        let may_click = self.may_click(state);
 
         for actor in 0..self.table.actors() {
-            let local = layout.local(here, actor);
+            let local = layout.local(state, actor);
             let is_possible =
                 |id: &&TransitionId| may_click || !self.table.transition(**id).is_click;
             let actions = self.table.actions(actor, local)?.iter().filter(is_possible);
             edges.extend(actions.map(|id| Edge::Act(actor, *id)));
 
             if self.table.looks(actor) {
-                let looking = self
+                let observing = self
                     .table
-                    .looking(actor, |of| layout.local(here, of))?
+                    .looking(actor, |other| layout.local(state, other))?
                     .iter()
                     .filter(is_possible);
-                edges.extend(looking.map(|id| Edge::Act(actor, *id)));
+                edges.extend(observing.map(|id| Edge::Act(actor, *id)));
             }
 
             if self.has_crashes {
@@ -497,9 +507,9 @@ impl<'a> Model<'a> {
             let transition = self.table.transition(id);
             self.layout.set_local(row, actor, transition.local);
             if transition.is_click && self.question.within.clicks.is_some() {
-                let place = self.table.actors();
+                let clicks_slot = self.table.actors();
                 self.layout
-                    .set_local(row, place, self.layout.local(row, place) + 1);
+                    .set_local(row, clicks_slot, self.layout.local(row, clicks_slot) + 1);
             }
 
             if self.question.drive.is_network() {
@@ -519,7 +529,7 @@ impl<'a> Model<'a> {
         &self,
         row: &mut [u64],
         sends: &[u32],
-        see: &mut dyn FnMut(TransitionId, &[u64]),
+        visit: &mut dyn FnMut(TransitionId, &[u64]),
     ) -> Result<(), Miss> {
         let mut sent: VecDeque<u32> = sends.iter().copied().collect();
         let mut arrived = 0;
@@ -548,14 +558,14 @@ impl<'a> Model<'a> {
                         .chain(&transition.sends[..*sends])
                         .copied()
                         .collect();
-                    see(id, &self.with_sent(row, &so_far)?);
+                    visit(id, &self.with_sent(row, &so_far)?);
                 }
                 self.layout.set_local(row, to, transition.local);
                 sent.extend(&transition.sends);
             }
 
             if id != NOTHING || self.counts {
-                see(id, &self.with_sent(row, sent.make_contiguous())?);
+                visit(id, &self.with_sent(row, sent.make_contiguous())?);
             }
         }
         Ok(())
@@ -631,25 +641,31 @@ impl<'a> Model<'a> {
 
     /// Removes a message from its channel, together with those ahead of it unless `is_loss`. The
     /// messages behind it move up.
-    fn take_from_channel(&self, row: &mut [u64], message: u32, goes_alone: bool) {
+    fn take_from_channel(&self, row: &mut [u64], message: u32, is_loss: bool) {
         let layout = self.layout;
         let table = &self.table;
         let channel = table.channel(message);
         let last = table.message(message).copy;
-        let first = if goes_alone { last } else { 0 };
+        let first = if is_loss { last } else { 0 };
 
-        let mut all = Vec::new();
+        let mut affected = Vec::new();
         layout.each(
             row,
             |word| table.messages_on(channel, word),
-            |it| all.push(it),
+            |other| affected.push(other),
         );
 
         // A message's number includes its position on the channel, so moving up means renumbering.
-        all.retain(|it| table.message(*it).copy >= first);
-        all.iter().for_each(|it| layout.remove(row, *it));
-        for it in all.into_iter().filter(|it| table.message(*it).copy > last) {
-            layout.add(row, (first..=last).fold(it, |it, _| table.nearer(it)));
+        affected.retain(|other| table.message(*other).copy >= first);
+        affected.iter().for_each(|other| layout.remove(row, *other));
+        for other in affected
+            .into_iter()
+            .filter(|other| table.message(*other).copy > last)
+        {
+            layout.add(
+                row,
+                (first..=last).fold(other, |other, _| table.nearer(other)),
+            );
         }
     }
 
@@ -668,17 +684,17 @@ impl<'a> Model<'a> {
     /// Whether a run may end in a state with these edges: no actor has to act any more, and the
     /// messages in flight may get lost.
     #[inline]
-    pub fn may_end(&self, here: &[u64], edges: &[Edge]) -> bool {
+    pub fn may_end(&self, state: &[u64], edges: &[Edge]) -> bool {
         // With bounded channels, any message in flight may be what blocks its sender.
         if self.question.within.per_channel.is_some() {
-            let arrives = |message: u32| {
-                let local = self.layout.local(here, self.table.receiver(message));
+            let can_arrive = |message: u32| {
+                let local = self.layout.local(state, self.table.receiver(message));
                 // Of identical messages, only the last one has been looked up.
                 self.table
                     .receive(local, message)
                     .is_ok_and(|id| id != LATER)
             };
-            if self.layout.flying(here).any(arrives) {
+            if self.layout.flying(state).any(can_arrive) {
                 return false;
             }
         }
@@ -709,7 +725,7 @@ impl<'a> Model<'a> {
                     message,
                     copy,
                 } = self.table.message(message).clone();
-                let past = if self.question.keeps_order() {
+                let n_ahead = if self.question.keeps_order() {
                     copy as usize
                 } else {
                     0
@@ -720,7 +736,7 @@ impl<'a> Model<'a> {
                         from,
                         to,
                         message,
-                        past,
+                        past: n_ahead,
                     };
                 }
                 Move::Receive {
@@ -728,7 +744,7 @@ impl<'a> Model<'a> {
                     to,
                     message,
                     again: matches!(edge, Edge::ReceiveCopy(..)),
-                    past,
+                    past: n_ahead,
                 }
             }
 

@@ -66,51 +66,51 @@ enum Answer {
 ///
 /// Returns a shortest run to a state from which a goal has become unreachable.
 pub fn stay(
-    search: &Explored<'_>,
+    space: &Explored<'_>,
     is_complete: bool,
-    bounds: Bounds,
+    limits: Bounds,
     progress: &mut OnProgress<'_>,
 ) -> Result<Vec<ClaimId>, Counterexample> {
-    let asks = search.model.question;
-    if asks.rules.program.loses_nothing {
+    let original = space.model.question;
+    if original.rules.program.loses_nothing {
         // That check needs the whole graph. If the search did not finish, a limit of 0 skips it.
-        let bounds = Bounds {
+        let limits = Bounds {
             states: if is_complete { usize::MAX } else { 0 },
-            ..bounds
+            ..limits
         };
-        return eventually::stays_possible(asks, bounds, progress);
+        return eventually::stays_possible(original, limits, progress);
     }
 
-    let question = Question {
+    let spec = Question {
         faults: Faults {
             crashes: false,
-            restarts: asks.faults.restarts,
+            restarts: original.faults.restarts,
             duplicates: false,
             // The messages lost at the start are no longer in flight, and later losses cannot help
             // to reach the goal.
-            losses: !asks.keeps_order(),
+            losses: !original.keeps_order(),
             isolates: false,
         },
         possibles: false,
-        ..asks.clone()
+        ..original.clone()
     };
 
-    let most = bounds.states.saturating_mul(10).min(STATES_MAX);
+    let states_max = limits.states.saturating_mul(10).min(STATES_MAX);
 
     let mut undecided = Vec::new();
-    for (id, claim) in question.rules.program.claims_of(&ClaimKind::Possible) {
-        let finders: Computed<Vec<Finder<'_>>> = (0..bounds.threads.max(1))
-            .map(|_| Finder::new(&question, claim, most))
+    for (id, claim) in spec.rules.program.claims_of(&ClaimKind::Possible) {
+        let finders: Computed<Vec<Finder<'_>>> = (0..limits.threads.max(1))
+            .map(|_| Finder::new(&spec, claim, states_max))
             .collect();
 
-        match ask(search, &mut finders?, progress) {
+        match ask(space, &mut finders?, progress) {
             Some((_, Answer::Undecided)) => undecided.push(id),
-            Some((state, answer)) => {
-                let violation = match answer {
+            Some((state, reachability)) => {
+                let violation = match reachability {
                     Answer::Error(error) => Violation::Error(error),
                     _ => Violation::Claim(id),
                 };
-                let moves = counterexample::moves_to(search, state);
+                let moves = counterexample::moves_to(space, state);
                 return Err(Counterexample::new(violation, moves));
             }
             None => {}
@@ -121,39 +121,39 @@ pub fn stay(
 
 /// Returns the first state from which the goal is not known to be reachable, and why.
 fn ask(
-    search: &Explored<'_>,
+    space: &Explored<'_>,
     finders: &mut [Finder<'_>],
     progress: &mut OnProgress<'_>,
 ) -> Option<(StateId, Answer)> {
-    let layout = search.model.layout;
-    let program = search.model.table.program();
+    let layout = space.model.layout;
+    let program = space.model.table.program();
     // Messages are dropped at the start, so states that differ only in them need one check. That
     // does not hold if crash notifications survive, or a condition observes messages.
-    let has_news = program.crash.is_some() || program.asked_of_messages() != 0;
-    let width = if has_news {
+    let messages_matter = program.crash.is_some() || program.asked_of_messages() != 0;
+    let width = if messages_matter {
         layout.width
     } else {
         layout.locals
     };
 
     let mut seen = Visited::new(width);
-    let mut asked = 0;
-    for level in 0..search.n_levels() {
-        let starts: Vec<StateId> = search
+    let mut n_checked = 0;
+    for level in 0..space.n_levels() {
+        let starts: Vec<StateId> = space
             .level(level)
             .into_iter()
-            .filter(|state| seen.insert(&search.row(*state)[..width]).1)
+            .filter(|state| seen.insert(&space.row(*state)[..width]).1)
             .collect();
 
-        for round in starts.chunks(ROUND) {
-            let bad = first_bad(search, finders, round);
-            if bad.is_some() {
-                return bad;
+        for chunk in starts.chunks(ROUND) {
+            let stuck = first_bad(space, finders, chunk);
+            if stuck.is_some() {
+                return stuck;
             }
 
-            asked += round.len() as u64;
-            if progress(asked, 0).is_break() {
-                return Some((round[0], Answer::Undecided));
+            n_checked += chunk.len() as u64;
+            if progress(n_checked, 0).is_break() {
+                return Some((chunk[0], Answer::Undecided));
             }
         }
     }
@@ -161,24 +161,24 @@ fn ask(
 }
 /// Like [`find_first_stuck_state`], but for one chunk of states, which the threads share.
 fn first_bad(
-    search: &Explored<'_>,
+    space: &Explored<'_>,
     finders: &mut [Finder<'_>],
     states: &[StateId],
 ) -> Option<(StateId, Answer)> {
     let threads = finders.len();
     let first = threads::scope(|scope| {
-        let mut all = Vec::new();
-        for (nth, finder) in finders.iter_mut().enumerate() {
-            let share = states.iter().enumerate().skip(nth).step_by(threads);
-            all.push(scope.spawn(move || finder.first_bad(search, share)));
+        let mut handles = Vec::new();
+        for (thread, finder) in finders.iter_mut().enumerate() {
+            let share = states.iter().enumerate().skip(thread).step_by(threads);
+            handles.push(scope.spawn(move || finder.first_bad(space, share)));
         }
 
-        let found = all
+        let found = handles
             .into_iter()
-            .filter_map(|it| it.join().expect("it cannot panic"));
-        found.min_by_key(|(at, _)| *at)
+            .filter_map(|handle| handle.join().expect("it cannot panic"));
+        found.min_by_key(|(index, _)| *index)
     });
-    first.map(|(at, answer)| (states[at], answer))
+    first.map(|(index, reachability)| (states[index], reachability))
 }
 
 /// One thread's search for runs that reach a goal.
@@ -206,14 +206,14 @@ struct Here {
 }
 
 impl<'a> Finder<'a> {
-    fn new(question: &'a Question<'a>, claim: &'a Claim, most: usize) -> Computed<Finder<'a>> {
-        let model = Model::new(question)?;
+    fn new(spec: &'a Question<'a>, claim: &'a Claim, states_max: usize) -> Computed<Finder<'a>> {
+        let model = Model::new(spec)?;
         let when = claim.when.as_ref();
         Ok(Finder {
             when: when.map(|when| CompiledCondition::of(when, &model.table)),
             goal: CompiledCondition::of(&claim.condition, &model.table),
             claim,
-            most,
+            most: states_max,
             rows: Visited::new(model.layout.width),
             model,
             leads: Vec::new(),
@@ -226,13 +226,13 @@ impl<'a> Finder<'a> {
     /// Returns the first of these states from which the goal is not known to be reachable.
     fn first_bad<'s>(
         &mut self,
-        search: &Explored<'_>,
+        space: &Explored<'_>,
         states: impl Iterator<Item = (usize, &'s StateId)>,
     ) -> Option<(usize, Answer)> {
-        for (at, state) in states {
-            let answer = self.answer(search, *state).unwrap_or_else(Answer::Error);
-            if answer != Answer::Yes {
-                return Some((at, answer));
+        for (index, state) in states {
+            let reachability = self.answer(space, *state).unwrap_or_else(Answer::Error);
+            if reachability != Answer::Yes {
+                return Some((index, reachability));
             }
         }
         None
@@ -240,14 +240,15 @@ impl<'a> Finder<'a> {
 
     /// Decides whether the goal can be reached from a state. If the claim's condition does not hold
     /// there, that counts as reachable.
-    fn answer(&mut self, search: &Explored<'_>, state: StateId) -> Computed<Answer> {
-        let Model { table, layout, .. } = &search.model;
-        let row = search.row(state);
-        let holds =
-            |asked: &CompiledCondition, it: &Condition| asked.holds_in(it, table, *layout, row);
+    fn answer(&mut self, space: &Explored<'_>, state: StateId) -> Computed<Answer> {
+        let Model { table, layout, .. } = &space.model;
+        let row = space.row(state);
+        let holds = |compiled: &CompiledCondition, condition: &Condition| {
+            compiled.holds_in(condition, table, *layout, row)
+        };
 
-        if let (Some(asked), Some(when)) = (&self.when, &self.claim.when)
-            && !holds(asked, when)?
+        if let (Some(compiled), Some(when)) = (&self.when, &self.claim.when)
+            && !holds(compiled, when)?
         {
             return Ok(Answer::Yes);
         }
@@ -264,9 +265,9 @@ impl<'a> Finder<'a> {
         // Most goals can be reached without a second copy of any message.
         let first = self.first(table, *layout, row)?;
         self.model.sends_once = true;
-        let answer = self.find(first)?;
-        if answer == Answer::Yes {
-            return Ok(answer);
+        let reachability = self.find(first)?;
+        if reachability == Answer::Yes {
+            return Ok(reachability);
         }
 
         self.model.sends_once = false;
@@ -293,19 +294,22 @@ impl<'a> Finder<'a> {
                 self.model.layout.set_local(&mut start, actor, local);
             }
 
-            let news: Vec<u32> = layout
+            let notifications: Vec<u32> = layout
                 .flying(row)
                 .map(|message| table.message(message))
-                .filter(|it| table.program().crash == Some(it.message.name))
-                .map(|it| self.model.table.message_number(it.clone()))
+                .filter(|sent| table.program().crash == Some(sent.message.name))
+                .map(|sent| self.model.table.message_number(sent.clone()))
                 .collect();
 
-            let room = self.model.layout.messages();
-            if news.iter().any(|message| *message as usize >= room) {
+            let capacity = self.model.layout.messages();
+            if notifications
+                .iter()
+                .any(|message| *message as usize >= capacity)
+            {
                 self.fill(Miss::Wide)?;
                 continue;
             }
-            for message in news {
+            for message in notifications {
                 self.model.layout.add(&mut start, message);
             }
 
@@ -317,19 +321,19 @@ impl<'a> Finder<'a> {
     }
 
     /// Searches depth-first for a path from a row to the goal.
-    fn find(&mut self, first: usize) -> Computed<Answer> {
+    fn find(&mut self, start: usize) -> Computed<Answer> {
         self.start += 1;
         let states = self.rows.len();
         let bytes = self.bytes();
 
-        let mut way: Vec<Here> = Vec::new();
-        let mut next = Some(first);
+        let mut stack: Vec<Here> = Vec::new();
+        let mut next = Some(start);
         loop {
             if let Some(row) = next.take() {
                 let untried = self.untried(row)?;
-                way.push(Here { row, untried });
+                stack.push(Here { row, untried });
                 if self.leads[row] || self.is_goal(row)? {
-                    way.iter().for_each(|here| self.leads[here.row] = true);
+                    stack.iter().for_each(|frame| self.leads[frame.row] = true);
                     return Ok(Answer::Yes);
                 }
                 self.looked[row] = self.start;
@@ -340,15 +344,15 @@ impl<'a> Finder<'a> {
                 return Ok(Answer::Undecided);
             }
 
-            let Some(here) = way.last_mut() else {
+            let Some(frame) = stack.last_mut() else {
                 return Ok(Answer::No);
             };
-            let Some(edge) = here.untried.pop() else {
-                way.pop();
+            let Some(edge) = frame.untried.pop() else {
+                stack.pop();
                 continue;
             };
 
-            let from = here.row;
+            let from = frame.row;
             let row = self.follow(from, edge)?;
             next = (self.looked[row] != self.start).then_some(row);
         }
@@ -392,12 +396,12 @@ impl<'a> Finder<'a> {
     }
 
     fn insert(&mut self, row: &[u64]) -> usize {
-        let (at, is_new) = self.rows.insert(row);
+        let (index, is_new) = self.rows.insert(row);
         if is_new {
             self.leads.push(false);
             self.looked.push(0);
         }
-        at
+        index
     }
 
     fn fill(&mut self, miss: Miss) -> Computed<()> {

@@ -87,13 +87,13 @@ impl Properties {
     #[inline]
     pub fn judge(
         &mut self,
-        touched: u64,
+        affected_groups: u64,
         table: &Transitions<'_>,
         layout: Layout,
         row: &[u64],
-        on_judgment: &mut dyn FnMut(&Judgment),
+        on_results: &mut dyn FnMut(&Judgment),
     ) {
-        let mut rest = touched;
+        let mut rest = affected_groups;
         while rest != 0 {
             let bit = rest.trailing_zeros() as usize;
             rest &= rest - 1;
@@ -102,9 +102,9 @@ impl Properties {
             let end = if bit == BITS - 1 { usize::MAX } else { bit + 1 };
             let last = end.min(self.groups.len());
             for group in &mut self.groups[bit.min(last)..last] {
-                let verdict = group.judge(table, layout, row);
-                if *verdict != Judgment::default() {
-                    on_judgment(verdict);
+                let results = group.judge(table, layout, row);
+                if *results != Judgment::default() {
+                    on_results(results);
                 }
             }
         }
@@ -139,33 +139,32 @@ impl ClaimGroup {
             return &self.found[number as usize];
         }
 
-        let mut all = [0u16; KEYED_MAX];
-        for (nth, (actor, role)) in self.actors.iter().enumerate() {
+        let mut ids = [0u16; KEYED_MAX];
+        for (index, (actor, role)) in self.actors.iter().enumerate() {
             let local = layout.local(row, *actor);
-            let views = &mut self.views[*role];
-            let view = match views.of.get(usize::from(local)) {
-                Some(view) if *view != 0 => *view,
+            let projections = &mut self.views[*role];
+            let id = match projections.of.get(usize::from(local)) {
+                Some(id) if *id != 0 => *id,
                 _ => {
-                    let (view, names_actors) = views.number(&self.group.reads, *role, local, table);
+                    let (id, mentions_actors) =
+                        projections.number(&self.group.reads, *role, local, table);
                     // A projection that mentions actors changes when they are permuted, so sorting
                     // the key would no longer be sound.
-                    if names_actors {
+                    if mentions_actors {
                         self.blocks.clear();
                     }
-                    view
+                    id
                 }
             };
-            all[nth] = (view - 1) as u16;
+            ids[index] = (id - 1) as u16;
         }
 
         // It makes no difference which of several interchangeable actors has which projection.
         for (first, end) in &self.blocks {
-            all[*first..*end].sort_unstable();
+            ids[*first..*end].sort_unstable();
         }
 
-        let key = all
-            .iter()
-            .fold(0, |key, view| key << 16 | u128::from(*view));
+        let key = ids.iter().fold(0, |key, id| key << 16 | u128::from(*id));
         let slot = slot(key);
         if self.slots[slot].0 != key {
             self.slots[slot] = (key, self.evaluate(table, layout, row));
@@ -178,30 +177,30 @@ impl ClaimGroup {
         let mut words = [[].as_slice(); ACTORS_MAX];
         let view = view(table, layout, row, &mut words);
 
-        let verdict = &mut self.verdict;
-        verdict.violation = None;
-        verdict.goals.clear();
+        let results = &mut self.verdict;
+        results.violation = None;
+        results.goals.clear();
 
-        for (id, asked) in self.group.claims.iter().zip(&self.claims) {
+        for (id, compiled) in self.group.claims.iter().zip(&self.claims) {
             let Claim {
                 kind, condition, ..
             } = &table.program().claims[*id];
 
-            match (asked.holds(condition, &view, table, layout, row), kind) {
-                (Err(error), _) if verdict.violation.is_none() => {
-                    verdict.violation = Some(Violation::Error(error));
+            match (compiled.holds(condition, &view, table, layout, row), kind) {
+                (Err(error), _) if results.violation.is_none() => {
+                    results.violation = Some(Violation::Error(error));
                 }
-                (Ok(false), ClaimKind::Invariant) if verdict.violation.is_none() => {
-                    verdict.violation = Some(Violation::Claim(*id));
+                (Ok(false), ClaimKind::Invariant) if results.violation.is_none() => {
+                    results.violation = Some(Violation::Claim(*id));
                 }
-                (Ok(true), ClaimKind::Goal) => verdict.goals.push(*id),
+                (Ok(true), ClaimKind::Goal) => results.goals.push(*id),
                 _ => {}
             }
         }
 
-        let known = self.found.iter().position(|known| known == verdict);
+        let known = self.found.iter().position(|known| known == results);
         let number = known.unwrap_or_else(|| {
-            self.found.push(verdict.clone());
+            self.found.push(results.clone());
             self.found.len() - 1
         });
         u32::try_from(number).expect("few verdicts differ")
@@ -244,13 +243,13 @@ impl CompiledCondition {
     fn holds(
         &self,
         condition: &Condition,
-        view: &View<'_>,
+        state: &View<'_>,
         table: &Transitions<'_>,
         layout: Layout,
         row: &[u64],
     ) -> Computed<bool> {
         let compiled = self.compiled.as_ref();
-        if let Some(word) = compiled.and_then(|it| view.value(it, &mut [0; 8])) {
+        if let Some(word) = compiled.and_then(|expr| state.value(expr, &mut [0; 8])) {
             return Ok(word == 1);
         }
 
@@ -262,50 +261,55 @@ impl CompiledCondition {
 /// Returns what claims can observe in a row. Only the messages in the mask `observed_messages` are
 /// included.
 pub fn seen<'t>(
-    asked: u64,
+    observed_messages: u64,
     table: &'t Transitions<'_>,
     layout: Layout,
     row: &[u64],
 ) -> Observation<'t> {
-    let mut everyone = Vec::new();
+    let mut registers = Vec::new();
     let mut alive = 0;
     for actor in 0..table.actors() {
         let role = table.role(actor);
         let local = layout.local(row, actor);
-        everyone.push(table.registers(role, local));
+        registers.push(table.registers(role, local));
         alive |= u64::from(table.is_alive(role, local)) << actor;
     }
 
     Observation {
-        everyone,
+        everyone: registers,
         alive,
-        under_way: under_way(asked, table, layout, row),
+        under_way: under_way(observed_messages, table, layout, row),
     }
 }
 
 /// Returns the messages in flight or in an inbox whose names are in the mask `observed_messages`.
-fn under_way(asked: u64, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> Vec<UnderWay> {
-    let mut all = Vec::new();
-    if asked == 0 {
-        return all;
+fn under_way(
+    observed_messages: u64,
+    table: &Transitions<'_>,
+    layout: Layout,
+    row: &[u64],
+) -> Vec<UnderWay> {
+    let mut messages = Vec::new();
+    if observed_messages == 0 {
+        return messages;
     }
 
-    let mut note = |from: ActorId, to: ActorId, message: &Message| {
-        let is_asked = asked >> message.name.0 & 1 == 1;
-        all.extend(is_asked.then(|| message.under_way(from, to)));
+    let mut add = |from: ActorId, to: ActorId, message: &Message| {
+        let is_observed = observed_messages >> message.name.0 & 1 == 1;
+        messages.extend(is_observed.then(|| message.under_way(from, to)));
     };
 
-    for sent in layout.flying(row).map(|it| table.message(it)) {
-        note(sent.from, sent.to, &sent.message);
+    for sent in layout.flying(row).map(|number| table.message(number)) {
+        add(sent.from, sent.to, &sent.message);
     }
 
     for actor in 0..table.actors() {
         let local = usize::from(layout.local(row, actor));
         for (from, message) in &table.locals(table.role(actor))[local].waits {
-            note(*from, actor_id(actor), message);
+            add(*from, actor_id(actor), message);
         }
     }
-    all
+    messages
 }
 
 /// Returns a state with its registers as integers, using `words` as storage.
@@ -342,7 +346,7 @@ impl Views {
     /// Returns the id of a local state's projection. Ids start at 1.
     pub fn view(&mut self, reads: &Reads, role: usize, local: u16, table: &Transitions<'_>) -> u32 {
         match self.of.get(usize::from(local)) {
-            Some(view) if *view != 0 => *view,
+            Some(id) if *id != 0 => *id,
             _ => self.number(reads, role, local, table).0,
         }
     }
@@ -357,13 +361,15 @@ impl Views {
         table: &Transitions<'_>,
     ) -> (u32, bool) {
         let locals = table.locals(role);
-        let shown = |local: u16| {
+        let project = |local: u16| {
             let registers = &locals[usize::from(local)].registers;
-            reads.registers[&role].iter().map(|at| &registers[*at])
+            reads.registers[&role]
+                .iter()
+                .map(|register| &registers[*register])
         };
         let hash = |(local, _): &(u16, u32)| {
             let mut hasher = FxHasher::default();
-            shown(*local).for_each(|value| value.hash(&mut hasher));
+            project(*local).for_each(|value| value.hash(&mut hasher));
             hasher.finish()
         };
         let is_same = |(other, _): &(u16, u32)| {
@@ -373,7 +379,7 @@ impl Views {
                 &locals[usize::from(local)],
             )
         };
-        let names_actors = shown(local).any(names_actors);
+        let names_actors = project(local).any(names_actors);
 
         let next = u32::try_from(self.first.len() + 1).expect("there are fewer local states");
         let new = (local, next);
@@ -392,14 +398,14 @@ impl Views {
 
 /// Returns the ranges of a group's actors that are interchangeable, as positions in the group.
 fn blocks(table: &Transitions<'_>, actors: &[(usize, usize)]) -> Vec<(usize, usize)> {
-    let block = |(actor, _): &(usize, usize)| table.blocks.block(*actor);
-    let chunks = actors.chunk_by(|a, b| block(a) == block(b));
+    let class = |(actor, _): &(usize, usize)| table.blocks.block(*actor);
+    let chunks = actors.chunk_by(|a, b| class(a) == class(b));
     let ends = chunks.scan(0, |end, chunk| {
         let first = *end;
         *end += chunk.len();
-        Some((block(&chunk[0]), (first, *end)))
+        Some((class(&chunk[0]), (first, *end)))
     });
-    ends.filter(|(block, _)| block.is_some())
+    ends.filter(|(class, _)| class.is_some())
         .map(|(_, ends)| ends)
         .collect()
 }
@@ -408,7 +414,7 @@ fn blocks(table: &Transitions<'_>, actors: &[(usize, usize)]) -> Vec<(usize, usi
 pub fn names_actors(value: &Value) -> bool {
     match value {
         Value::Actor(_) | Value::Set(_) => true,
-        Value::List(all) | Value::Record(all) => all.iter().any(names_actors),
+        Value::List(entries) | Value::Record(entries) => entries.iter().any(names_actors),
         // A table is indexed by actors.
         Value::Table(..) => true,
         _ => false,

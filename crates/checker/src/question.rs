@@ -108,15 +108,15 @@ impl Question<'_> {
 
     /// Returns how many states to check between two progress reports: `states_max`, or fewer if
     /// claims are expensive.
-    pub fn states_between_news(&self, most: usize) -> usize {
+    pub fn states_between_news(&self, states_max: usize) -> usize {
         let Rules { program, cluster } = self.rules;
         let costs = program
             .searched_claims()
             .map(|claim| claims::cost_of(claim, cluster));
         let cost = costs.fold(0, u64::saturating_add);
 
-        let times_as_dear = usize::try_from(cost / CHEAP).unwrap_or(usize::MAX);
-        (most / times_as_dear.max(1)).max(1)
+        let cost_factor = usize::try_from(cost / CHEAP).unwrap_or(usize::MAX);
+        (states_max / cost_factor.max(1)).max(1)
     }
 }
 
@@ -124,16 +124,16 @@ impl Question<'_> {
 /// what is in flight (a crashed actor loses its messages), actors are notified of crashes, or there
 /// is an `eventually` claim.
 pub fn sees_crashes(program: &Program) -> bool {
-    let mut asks = program.crash.is_some()
+    let mut observes = program.crash.is_some()
         || program.asked_of_messages() != 0
         || program.has(&ClaimKind::Eventually);
 
     for condition in program.searched_claims().flat_map(Claim::conditions) {
         visit::expressions(&condition.body, &mut |expr| {
-            asks |= expr.reads_crashes();
+            observes |= expr.reads_crashes();
         });
     }
-    asks
+    observes
 }
 
 /// The algorithm of a search.

@@ -39,39 +39,39 @@ const AT_ONCE: u32 = 64;
 
 /// Takes `walks` random walks, or fewer if one finds a violation.
 pub fn search(
-    question: &Question<'_>,
+    spec: &Question<'_>,
     seed: u32,
     walks: u32,
-    bounds: Bounds,
+    limits: Bounds,
     progress: &mut OnProgress<'_>,
 ) -> Finding {
-    let threads = u32::try_from(bounds.threads.max(1)).expect("a machine has fewer");
+    let threads = u32::try_from(limits.threads.max(1)).expect("a machine has fewer");
     let mut walkers = Vec::new();
     for _ in 0..threads {
-        match Walker::new(question, seed, bounds.bytes / threads as usize) {
+        match Walker::new(spec, seed, limits.bytes / threads as usize) {
             Ok(walker) => walkers.push(walker),
             Err(error) => return Counterexample::from(error).into(),
         }
     }
 
-    let round = question
+    let chunk_size = spec
         .states_between_news(ROUND * STEPS_MAX)
         .div_ceil(STEPS_MAX);
-    let round = u32::try_from(round).unwrap_or(u32::MAX);
+    let chunk_size = u32::try_from(chunk_size).unwrap_or(u32::MAX);
     let mut first = 0;
-    let mut wrong = None;
+    let mut failure = None;
 
-    while first < walks && wrong.is_none() {
-        let end = walks.min(first.saturating_add(round));
+    while first < walks && failure.is_none() {
+        let end = walks.min(first.saturating_add(chunk_size));
         threads::scope(|scope| {
-            for (nth, walker) in (0..).zip(&mut walkers) {
-                let walks = (first + nth..end).step_by(threads as usize);
+            for (thread, walker) in (0..).zip(&mut walkers) {
+                let walks = (first + thread..end).step_by(threads as usize);
                 scope.spawn(move || walker.round(walks));
             }
         });
 
         let found = walkers.iter_mut().filter_map(|walker| walker.wrong.take());
-        wrong = found.min_by_key(|it| it.0);
+        failure = found.min_by_key(|failed| failed.0);
         first = end;
 
         let steps = walkers.iter().map(|walker| walker.finding.transitions);
@@ -90,23 +90,23 @@ pub fn search(
         walker.count_ends();
         finding.add(std::mem::take(&mut walker.finding));
         for (goal, found) in std::mem::take(&mut walker.goals) {
-            if goals.get(&goal).is_none_or(|known| found.0 < known.0) {
+            if goals.get(&goal).is_none_or(|earliest| found.0 < earliest.0) {
                 goals.insert(goal, found);
             }
         }
     }
 
-    finding.complete = wrong.is_none() && first == walks;
-    finding.broken = wrong.map(|(_, violation, moves)| {
-        let moves = counterexample::shortened(question, moves, &|question, fewer| {
-            counterexample::goes_wrong(question, &violation, fewer)
+    finding.complete = failure.is_none() && first == walks;
+    finding.broken = failure.map(|(_, violation, moves)| {
+        let moves = counterexample::shortened(spec, moves, &|spec, fewer| {
+            counterexample::goes_wrong(spec, &violation, fewer)
         });
         Counterexample::new(violation, moves)
     });
 
     for (goal, (_, moves)) in goals {
-        let moves = counterexample::shortened(question, moves, &|question, fewer| {
-            counterexample::holds_after(question, goal, fewer) == Some(true)
+        let moves = counterexample::shortened(spec, moves, &|spec, fewer| {
+            counterexample::holds_after(spec, goal, fewer) == Some(true)
         });
         finding.goals.insert(goal, moves);
     }
@@ -164,10 +164,10 @@ struct RandomWalk {
 }
 
 impl<'a> Walker<'a> {
-    fn new(question: &'a Question<'a>, seed: u32, bytes_max: usize) -> Computed<Walker<'a>> {
-        let model = Model::new(question)?;
+    fn new(spec: &'a Question<'a>, seed: u32, bytes_max: usize) -> Computed<Walker<'a>> {
+        let model = Model::new(spec)?;
         Ok(Walker {
-            beginnings: Beginnings::of(question.rules, &question.start)?,
+            beginnings: Beginnings::of(spec.rules, &spec.start)?,
             properties: Properties::new(&model.table),
             steps: Steps::new(&model.table),
             ends: Ends::of(&model.table),
@@ -195,22 +195,22 @@ impl<'a> Walker<'a> {
         self.ends = Ends::of(&self.model.table);
     }
 
-    fn round(&mut self, walks: impl Iterator<Item = u32>) {
-        for nth in walks {
+    fn round(&mut self, walk_indices: impl Iterator<Item = u32>) {
+        for walk_index in walk_indices {
             if self.is_full() {
                 self.renew().expect("the start could be numbered before");
             }
 
-            let mut walk = match self.start(nth) {
+            let mut walk = match self.start(walk_index) {
                 Ok(walk) => walk,
-                Err((fault, moves)) => {
-                    self.wrong = Some((nth, Violation::Error(fault), moves));
+                Err((error, moves)) => {
+                    self.wrong = Some((walk_index, Violation::Error(error), moves));
                     return;
                 }
             };
 
-            if let Err(wrong) = self.walk(nth, &mut walk) {
-                self.wrong = Some((nth, wrong, self.named(&walk)));
+            if let Err(violation) = self.walk(walk_index, &mut walk) {
+                self.wrong = Some((walk_index, violation, self.named(&walk)));
                 return;
             }
         }
@@ -224,22 +224,22 @@ impl<'a> Walker<'a> {
 
     /// Starts a walk in a random initial state. On an error, also returns the moves that lead to
     /// it.
-    fn start(&mut self, nth: u32) -> Result<RandomWalk, (RuntimeError, Vec<Move>)> {
-        let mut chance = Stream::new([self.seed, nth, 0, 3]);
-        let mut begun = Vec::new();
+    fn start(&mut self, walk_index: u32) -> Result<RandomWalk, (RuntimeError, Vec<Move>)> {
+        let mut rng = Stream::new([self.seed, walk_index, 0, 3]);
+        let mut initial_moves = Vec::new();
         let mut start = self.model.start.clone();
         if !self.beginnings.is_certain() {
-            let question = self.model.question;
-            let first = &question.start;
-            let pick = |all| chance.below(count(all)) as usize;
-            let beginnings = &self.beginnings;
-            let (moves, world) = beginnings.one(question.rules, question.drive, first, pick);
+            let spec = self.model.question;
+            let first = &spec.start;
+            let pick = |n_values| rng.below(count(n_values)) as usize;
+            let initial_states = &self.beginnings;
+            let (moves, world) = initial_states.one(spec.rules, spec.drive, first, pick);
 
             match world.and_then(|world| self.model.row_of(&world)) {
                 Ok((row, _)) => start = row,
-                Err(fault) => return Err((fault, moves)),
+                Err(error) => return Err((error, moves)),
             }
-            begun = moves;
+            initial_moves = moves;
         }
 
         let Model { layout, table, .. } = &self.model;
@@ -255,22 +255,22 @@ impl<'a> Walker<'a> {
         }
 
         Ok(RandomWalk {
-            patience: PATIENCE[chance.below(4) as usize],
-            chance,
+            patience: PATIENCE[rng.below(4) as usize],
+            chance: rng,
             row: start[..layout.locals].to_vec(),
             flying_weight: flying.iter().map(|flying| flying.weight).sum(),
             flying,
             acts: vec![0; table.actors()],
-            begun,
+            begun: initial_moves,
             taken: Vec::new(),
         })
     }
 
-    fn walk(&mut self, nth: u32, walk: &mut RandomWalk) -> Result<(), Violation> {
-        self.reach(nth, !0, walk)?;
+    fn walk(&mut self, walk_index: u32, walk: &mut RandomWalk) -> Result<(), Violation> {
+        self.reach(walk_index, !0, walk)?;
         let Model { table, layout, .. } = &self.model;
-        if let Some(broken) = self.steps.at_start(table, *layout, &walk.row) {
-            return Err(broken);
+        if let Some(violation) = self.steps.at_start(table, *layout, &walk.row) {
+            return Err(violation);
         }
 
         let mut is_at_rest = false;
@@ -289,19 +289,19 @@ impl<'a> Walker<'a> {
             };
 
             let (actor, id) = self.model.of(edge);
-            let counts = self.model.counts || self.model.question.keeps_order();
+            let records_every_arrival = self.model.counts || self.model.question.keeps_order();
             let is_arrival = matches!(edge, Edge::Receive(..) | Edge::Lose(_));
             let has_room = is_arrival || self.has_room(id, None, walk);
-            if id == LATER || (id == NOTHING && !counts) || !has_room {
+            if id == LATER || (id == NOTHING && !records_every_arrival) || !has_room {
                 continue;
             }
 
             walk.taken.push((edge, arrival));
             self.finding.transitions += 1;
             if id == NOTHING {
-                self.reach(nth, self.model.table.watching, walk)?;
+                self.reach(walk_index, self.model.table.watching, walk)?;
             } else {
-                self.take(nth, actor, id, walk)?;
+                self.take(walk_index, actor, id, walk)?;
             }
         }
 
@@ -319,7 +319,7 @@ impl<'a> Walker<'a> {
     /// claims.
     fn take(
         &mut self,
-        nth: u32,
+        walk_index: u32,
         actor: usize,
         id: TransitionId,
         walk: &mut RandomWalk,
@@ -334,8 +334,8 @@ impl<'a> Walker<'a> {
             });
         }
 
-        if let Some(broken) = transition.breaks {
-            return Err(Violation::Claim(broken));
+        if let Some(violated) = transition.breaks {
+            return Err(Violation::Claim(violated));
         }
 
         if transition.is_followed {
@@ -343,11 +343,11 @@ impl<'a> Walker<'a> {
             let layout = self.model.layout;
             let mut before = walk.row.clone();
             let mut after = walk.row.clone();
-            let between = transition.between.iter().map(|(local, _)| *local);
-            for local in between.chain([transition.local]) {
+            let intermediate = transition.between.iter().map(|(local, _)| *local);
+            for local in intermediate.chain([transition.local]) {
                 layout.set_local(&mut after, actor, local);
-                if let Some(broken) = self.steps.broken(table, layout, &before, &after) {
-                    return Err(broken);
+                if let Some(violated) = self.steps.broken(table, layout, &before, &after) {
+                    return Err(violated);
                 }
                 layout.set_local(&mut before, actor, local);
             }
@@ -355,12 +355,14 @@ impl<'a> Walker<'a> {
 
         let local = transition.local;
         let is_click = transition.is_click;
-        let touched = transition.touched | self.model.table.watching;
+        let affected_groups = transition.touched | self.model.table.watching;
 
         if !transition.between.is_empty() {
             let sends = transition.sends.len();
-            for (between, sent) in transition.between.clone() {
-                self.model.layout.set_local(&mut walk.row, actor, between);
+            for (intermediate, sent) in transition.between.clone() {
+                self.model
+                    .layout
+                    .set_local(&mut walk.row, actor, intermediate);
                 self.judge(!0, walk, sends - sent)?;
             }
         }
@@ -371,25 +373,32 @@ impl<'a> Walker<'a> {
 
         // The bound on clicks may now block the manual actions of all actors.
         if is_click && self.model.question.within.clicks.is_some() {
-            let place = walk.acts.len();
-            let clicks = self.model.layout.local(&walk.row, place) + 1;
-            self.model.layout.set_local(&mut walk.row, place, clicks);
-            for actor in 0..place {
+            let clicks_slot = walk.acts.len();
+            let clicks = self.model.layout.local(&walk.row, clicks_slot) + 1;
+            self.model
+                .layout
+                .set_local(&mut walk.row, clicks_slot, clicks);
+            for actor in 0..clicks_slot {
                 self.weigh(actor, walk)?;
             }
         }
 
-        if touched == 0 {
+        if affected_groups == 0 {
             return Ok(());
         }
-        self.reach(nth, touched, walk)
+        self.reach(walk_index, affected_groups, walk)
     }
 
     /// Checks a state, and records the goals that hold there.
-    fn reach(&mut self, nth: u32, touched: u64, walk: &RandomWalk) -> Result<(), Violation> {
-        for goal in self.judge(touched, walk, 0)? {
+    fn reach(
+        &mut self,
+        walk_index: u32,
+        affected_groups: u64,
+        walk: &RandomWalk,
+    ) -> Result<(), Violation> {
+        for goal in self.judge(affected_groups, walk, 0)? {
             let moves = self.named(walk);
-            self.goals.insert(goal, (nth, moves));
+            self.goals.insert(goal, (walk_index, moves));
         }
         Ok(())
     }
@@ -398,39 +407,39 @@ impl<'a> Walker<'a> {
     /// `n_unsent` messages in flight count as not sent yet, for an intermediate state.
     fn judge(
         &mut self,
-        touched: u64,
+        affected_groups: u64,
         walk: &RandomWalk,
-        unsent: usize,
+        n_unsent: usize,
     ) -> Result<Vec<ClaimId>, Violation> {
-        let row = match touched & self.model.table.watching {
+        let row = match affected_groups & self.model.table.watching {
             0 => Cow::Borrowed(&walk.row),
-            _ => Cow::Owned(self.with_messages(walk, unsent)?),
+            _ => Cow::Owned(self.with_messages(walk, n_unsent)?),
         };
 
-        let mut wrong = None;
+        let mut violation = None;
         let mut reached = Vec::new();
-        let mut see = |verdict: &Judgment| {
-            wrong = wrong.take().or_else(|| verdict.violation.clone());
-            let goals = verdict.goals.iter();
-            reached.extend(goals.filter(|it| !self.goals.contains_key(it)));
+        let mut record = |results: &Judgment| {
+            violation = violation.take().or_else(|| results.violation.clone());
+            let goals = results.goals.iter();
+            reached.extend(goals.filter(|goal| !self.goals.contains_key(goal)));
         };
         let Model { table, layout, .. } = &self.model;
-        let properties = &mut self.properties;
-        properties.judge(touched, table, *layout, &row, &mut see);
+        let checker = &mut self.properties;
+        checker.judge(affected_groups, table, *layout, &row, &mut record);
 
-        wrong.map_or(Ok(reached), Err)
+        violation.map_or(Ok(reached), Err)
     }
 
     /// Returns the full row of the current state, without the last `n_unsent` messages in flight.
-    fn with_messages(&mut self, walk: &RandomWalk, unsent: usize) -> Result<Vec<u64>, Violation> {
-        let flying = &walk.flying[..walk.flying.len() - unsent];
-        let first = |flying: &Flying| {
+    fn with_messages(&mut self, walk: &RandomWalk, n_unsent: usize) -> Result<Vec<u64>, Violation> {
+        let flying = &walk.flying[..walk.flying.len() - n_unsent];
+        let first_copy = |flying: &Flying| {
             let before = self.model.table.message(flying.message).copy;
             (0..before).fold(flying.message, |message, _| {
                 self.model.table.nearer(message)
             })
         };
-        let flying: Vec<u32> = flying.iter().map(first).collect();
+        let flying: Vec<u32> = flying.iter().map(first_copy).collect();
 
         loop {
             let mut row = walk.row.clone();
@@ -445,23 +454,23 @@ impl<'a> Walker<'a> {
     /// Recomputes the total weight of an actor's actions.
     fn weigh(&mut self, actor: usize, walk: &mut RandomWalk) -> Result<(), Violation> {
         let local = self.model.layout.local(&walk.row, actor);
-        let [clicks, at_once, timed] = self.known(|table| table.ready(actor, local))?;
+        let [clicks, immediate, timed] = self.known(|table| table.ready(actor, local))?;
         let may_click = self.model.may_click(&walk.row);
         let clicks = if may_click { clicks } else { 0 };
-        walk.acts[actor] = (clicks + at_once) * AT_ONCE + timed * walk.patience;
+        walk.acts[actor] = (clicks + immediate) * AT_ONCE + timed * walk.patience;
 
         if self.model.table.looks(actor) {
             let layout = self.model.layout;
-            let local = |of| layout.local(&walk.row, of);
+            let local = |other| layout.local(&walk.row, other);
             self.known(|table| table.looking(actor, local).map(|_| ()))?;
             let table = &self.model.table;
-            let patience = walk.patience;
+            let timed_weight = walk.patience;
 
-            let looking = self
+            let observing = self
                 .looking(actor, walk)
                 .iter()
                 .filter(|id| may_click || !table.transition(**id).is_click);
-            let weights: u32 = looking.map(|id| weight(table, *id, patience)).sum();
+            let weights: u32 = observing.map(|id| weight(table, *id, timed_weight)).sum();
             walk.acts[actor] += weights;
         }
         Ok(())
@@ -470,8 +479,8 @@ impl<'a> Walker<'a> {
     /// Returns an actor's actions that read other actors. They must be cached already.
     fn looking(&self, actor: usize, walk: &RandomWalk) -> &[TransitionId] {
         let Model { table, layout, .. } = &self.model;
-        let looking = table.looking(actor, |of| layout.local(&walk.row, of));
-        looking.expect("they were weighed")
+        let actions = table.looking(actor, |other| layout.local(&walk.row, other));
+        actions.expect("they were weighed")
     }
 
     /// Recomputes the weights of all actors that read other actors, after one actor has changed.
@@ -493,16 +502,16 @@ impl<'a> Walker<'a> {
             ..
         } = self.model.question.faults;
         let keeps_order = self.model.question.keeps_order();
-        let rare = walk.chance.below(RARE);
+        let fault_roll = walk.chance.below(RARE);
 
-        if rare == 0 && crashes {
+        if fault_roll == 0 && crashes {
             let actor = walk.chance.below(count(walk.acts.len())) as usize;
             if let Some(edge) = self.hit(actor, walk)? {
                 return Ok(Some((edge, Arrival::default())));
             }
         }
 
-        if rare == 1 && losses && !walk.flying.is_empty() {
+        if fault_roll == 1 && losses && !walk.flying.is_empty() {
             let lost = walk.chance.below(count(walk.flying.len())) as usize;
             if self.model.counts {
                 return Ok(Some(self.lose(lost, walk)));
@@ -522,29 +531,32 @@ impl<'a> Walker<'a> {
 
         let mut drawn = walk.chance.below(total);
         if drawn < walk.flying_weight {
-            let mut at = 0;
-            while drawn >= walk.flying[at].weight {
-                drawn -= walk.flying[at].weight;
-                at += 1;
+            let mut index = 0;
+            while drawn >= walk.flying[index].weight {
+                drawn -= walk.flying[index].weight;
+                index += 1;
             }
             if keeps_order {
-                return self.arrive_in_order(at, walk).map(Some);
+                return self.arrive_in_order(index, walk).map(Some);
             }
 
-            let Flying { message, weight } = walk.flying[at];
-            let again = duplicates && rare == 2;
+            let Flying { message, weight } = walk.flying[index];
+            let keeps_copy = duplicates && fault_roll == 2;
             let receiver = self.model.table.receiver(message);
             let local = self.model.layout.local(&walk.row, receiver);
 
             let mut id = self.known(|table| table.receive(local, message))?;
-            if !self.has_room(id, (!again).then_some(at), walk) {
+            if !self.has_room(id, (!keeps_copy).then_some(index), walk) {
                 id = LATER;
             }
-            if !again && id != LATER {
-                walk.flying.swap_remove(at);
+            if !keeps_copy && id != LATER {
+                walk.flying.swap_remove(index);
                 walk.flying_weight -= weight;
             }
-            let arrival = Arrival { again, past: 0 };
+            let arrival = Arrival {
+                again: keeps_copy,
+                past: 0,
+            };
             return Ok(Some((Edge::Receive(message, id), arrival)));
         }
 
@@ -553,95 +565,115 @@ impl<'a> Walker<'a> {
     }
 
     /// Loses the message at `index`, as a step of its own.
-    fn lose(&self, lost: usize, walk: &mut RandomWalk) -> (Edge, Arrival) {
+    fn lose(&self, index: usize, walk: &mut RandomWalk) -> (Edge, Arrival) {
         let table = &self.model.table;
-        let Flying { message, weight } = walk.flying.remove(lost);
+        let Flying { message, weight } = walk.flying.remove(index);
         walk.flying_weight -= weight;
 
-        let past = if self.model.question.keeps_order() {
+        let n_ahead = if self.model.question.keeps_order() {
             let channel = table.channel(message);
-            walk.flying[..lost]
+            walk.flying[..index]
                 .iter()
-                .filter(|it| table.channel(it.message) == channel)
+                .filter(|other| table.channel(other.message) == channel)
                 .count()
         } else {
             0
         };
-        (Edge::Lose(message), Arrival { again: false, past })
+        (
+            Edge::Lose(message),
+            Arrival {
+                again: false,
+                past: n_ahead,
+            },
+        )
     }
 
     /// Delivers the first message that is not lost on the channel of the one at `drawn_index`.
     fn arrive_in_order(
         &mut self,
-        drawn: usize,
+        drawn_index: usize,
         walk: &mut RandomWalk,
     ) -> Result<(Edge, Arrival), Violation> {
         let table = &self.model.table;
-        let channel = table.channel(walk.flying[drawn].message);
-        let is_on_it = |it: &Flying| table.channel(it.message) == channel;
-        let on_it = walk.flying.iter().copied().filter(is_on_it);
-        let past = on_it.clone().take_while(|it| it.weight == 0).count();
-        let Flying { message, weight } = on_it.clone().nth(past).expect("one of them was drawn");
+        let channel = table.channel(walk.flying[drawn_index].message);
+        let is_on_channel = |flying: &Flying| table.channel(flying.message) == channel;
+        let on_channel = walk.flying.iter().copied().filter(is_on_channel);
+        let n_ahead = on_channel
+            .clone()
+            .take_while(|flying| flying.weight == 0)
+            .count();
+        let Flying { message, weight } = on_channel
+            .clone()
+            .nth(n_ahead)
+            .expect("one of them was drawn");
 
         let local = self.model.layout.local(&walk.row, table.receiver(message));
         let id = self.known(|table| table.receive(local, message))?;
 
         let table = &self.model.table;
-        let is_on_it = |it: &Flying| table.channel(it.message) == channel;
-        if !self.has_room(id, walk.flying.iter().position(is_on_it), walk) {
+        let is_on_channel = |flying: &Flying| table.channel(flying.message) == channel;
+        if !self.has_room(id, walk.flying.iter().position(is_on_channel), walk) {
             return Ok((Edge::Receive(message, LATER), Arrival::default()));
         }
 
-        let mut gone = past + 1;
-        walk.flying.retain(|it| {
-            let goes = gone > 0 && is_on_it(it);
-            gone -= usize::from(goes);
-            !goes
+        let mut n_to_remove = n_ahead + 1;
+        walk.flying.retain(|flying| {
+            let is_removed = n_to_remove > 0 && is_on_channel(flying);
+            n_to_remove -= usize::from(is_removed);
+            !is_removed
         });
         walk.flying_weight -= weight;
-        Ok((Edge::Receive(message, id), Arrival { again: false, past }))
+        Ok((
+            Edge::Receive(message, id),
+            Arrival {
+                again: false,
+                past: n_ahead,
+            },
+        ))
     }
 
     /// Whether a transition, which consumes the message at `consumed_index`, overfills no channel.
-    fn has_room(&self, id: TransitionId, gone: Option<usize>, walk: &RandomWalk) -> bool {
-        let Some(most) = self.model.question.within.per_channel else {
+    fn has_room(&self, id: TransitionId, consumed_index: Option<usize>, walk: &RandomWalk) -> bool {
+        let Some(capacity) = self.model.question.within.per_channel else {
             return true;
         };
         let table = &self.model.table;
-        let mut held = Vec::new();
-        for (at, flying) in walk.flying.iter().enumerate() {
-            if Some(at) != gone {
-                held.push(table.channel(flying.message));
+        let mut occupied = Vec::new();
+        for (index, flying) in walk.flying.iter().enumerate() {
+            if Some(index) != consumed_index {
+                occupied.push(table.channel(flying.message));
             }
         }
 
         let sends = &table.transition(id).sends;
         let channels: Vec<usize> = sends.iter().map(|sent| table.channel(*sent)).collect();
-        held.extend(&channels);
-        let count = |channel: &usize| held.iter().filter(|it| *it == channel).count();
-        channels.iter().all(|it| count(it) <= usize::from(most))
+        occupied.extend(&channels);
+        let count = |channel: &usize| occupied.iter().filter(|used| *used == channel).count();
+        channels
+            .iter()
+            .all(|used| count(used) <= usize::from(capacity))
     }
 
     /// Returns the action that a random number below the total weight of all actions selects.
     fn act(&self, mut drawn: u32, walk: &RandomWalk) -> Edge {
         let table = &self.model.table;
-        for (actor, all) in walk.acts.iter().enumerate() {
-            if drawn >= *all {
-                drawn -= all;
+        for (actor, candidates) in walk.acts.iter().enumerate() {
+            if drawn >= *candidates {
+                drawn -= candidates;
                 continue;
             }
 
             let local = self.model.layout.local(&walk.row, actor);
             let may_click = self.model.may_click(&walk.row);
             let actions = table.actions(actor, local).expect("they were weighed");
-            let looking = if table.looks(actor) {
+            let observing = if table.looks(actor) {
                 self.looking(actor, walk)
             } else {
                 &[]
             };
 
-            let all = actions.iter().chain(looking);
-            for id in all.filter(|id| may_click || !table.transition(**id).is_click) {
+            let candidates = actions.iter().chain(observing);
+            for id in candidates.filter(|id| may_click || !table.transition(**id).is_click) {
                 let weight = weight(table, *id, walk.patience);
                 if drawn < weight {
                     return Edge::Act(actor, *id);
@@ -692,10 +724,10 @@ impl<'a> Walker<'a> {
 
     /// Runs a lookup, resolving its cache misses until it succeeds.
     #[inline]
-    fn known<T>(&mut self, ask: impl Fn(&Transitions<'_>) -> Result<T, Miss>) -> Computed<T> {
+    fn known<T>(&mut self, lookup: impl Fn(&Transitions<'_>) -> Result<T, Miss>) -> Computed<T> {
         loop {
-            match ask(&self.model.table) {
-                Ok(known) => return Ok(known),
+            match lookup(&self.model.table) {
+                Ok(value) => return Ok(value),
                 Err(miss) => self.model.table.fill(miss)?,
             }
         }
@@ -704,22 +736,26 @@ impl<'a> Walker<'a> {
     fn named(&self, walk: &RandomWalk) -> Vec<Move> {
         let mut moves = walk.begun.clone();
         for (edge, arrival) in &walk.taken {
-            let mut one = self.model.named(*edge);
-            if let Move::Receive { again, .. } = &mut one {
-                *again = arrival.again;
+            let mut mv = self.model.named(*edge);
+            if let Move::Receive {
+                again: keeps_copy, ..
+            } = &mut mv
+            {
+                *keeps_copy = arrival.again;
             }
-            if let Move::Receive { past, .. } | Move::Lose { past, .. } = &mut one {
-                *past = arrival.past;
+            if let Move::Receive { past: n_ahead, .. } | Move::Lose { past: n_ahead, .. } = &mut mv
+            {
+                *n_ahead = arrival.past;
             }
-            moves.push(one);
+            moves.push(mv);
         }
         moves
     }
 }
 
-fn weight(table: &Transitions<'_>, id: TransitionId, patience: u32) -> u32 {
+fn weight(table: &Transitions<'_>, id: TransitionId, timed_weight: u32) -> u32 {
     if table.transition(id).is_timed {
-        patience
+        timed_weight
     } else {
         AT_ONCE
     }

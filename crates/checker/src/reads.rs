@@ -50,7 +50,8 @@ impl Reads {
             return false;
         };
 
-        let differs = |at: &RegisterId| before.registers[*at] != after.registers[*at];
+        let differs =
+            |register: &RegisterId| before.registers[*register] != after.registers[*register];
         registers.iter().any(differs) || (self.alive && before.alive != after.alive)
     }
 }
@@ -82,8 +83,10 @@ pub fn read_by(claim: &Claim) -> BTreeMap<RoleId, Vec<RegisterId>> {
         read(&condition.body, &mut reads);
     }
 
-    let all = reads.registers.into_iter();
-    all.map(|(role, all)| (RoleId(role as u8), all)).collect()
+    let registers = reads.registers.into_iter();
+    registers
+        .map(|(role, registers)| (RoleId(role as u8), registers))
+        .collect()
 }
 
 /// Adds everything that an expression reads to a read set.
@@ -97,8 +100,8 @@ fn read(expr: &Expr, reads: &mut Reads) {
         }
         Expr::RegisterOf(_, role, register) => {
             let registers = reads.registers.entry(usize::from(role.0)).or_default();
-            if let Err(at) = registers.binary_search(register) {
-                registers.insert(at, *register);
+            if let Err(index) = registers.binary_search(register) {
+                registers.insert(index, *register);
             }
         }
         _ if expr.reads_crashes() => reads.alive = true,
@@ -109,31 +112,32 @@ fn read(expr: &Expr, reads: &mut Reads) {
 
 /// Returns a bit mask of the groups that a change of an actor's local state affects.
 pub fn touched(groups: &[Group], role: usize, before: &LocalState, after: &LocalState) -> u64 {
-    let mut touched = 0;
-    for (nth, group) in groups.iter().enumerate() {
+    let mut mask = 0;
+    for (index, group) in groups.iter().enumerate() {
         if group.reads.differ(role, before, after) {
-            touched |= 1 << nth.min(BITS - 1);
+            mask |= 1 << index.min(BITS - 1);
         }
     }
-    touched
+    mask
 }
 
 /// Returns a bit mask of the groups that ask what is in flight.
 pub fn asking_of_messages(groups: &[Group]) -> u64 {
-    let mut asking = 0;
-    for (nth, group) in groups.iter().enumerate() {
+    let mut mask = 0;
+    for (index, group) in groups.iter().enumerate() {
         if group.reads.messages {
-            asking |= 1 << nth.min(BITS - 1);
+            mask |= 1 << index.min(BITS - 1);
         }
     }
-    asking
+    mask
 }
 
 /// Returns the step invariants about computed values, with their read sets. Those about a single
 /// register are left out.
 pub fn followed(program: &Program) -> Vec<(ClaimId, Reads)> {
-    let all = program.numbered_claims();
-    all.filter(|(_, claim)| claim.is_followed())
+    let claims = program.numbered_claims();
+    claims
+        .filter(|(_, claim)| claim.is_followed())
         .map(|(id, claim)| (id, Reads::of(claim, program)))
         .collect()
 }

@@ -93,14 +93,14 @@ fn largest(program: &Program, growth: &Growth) -> Vec<(usize, String)> {
         let name = &role.registers[*register].name;
         (*values, format!("`{name}` of {}", role.name))
     };
-    let mut all: Vec<(usize, String)> = growth.registers.iter().map(register).collect();
-    all.extend(growth.messages.iter().map(|(message, values)| {
+    let mut entries: Vec<(usize, String)> = growth.registers.iter().map(register).collect();
+    entries.extend(growth.messages.iter().map(|(message, values)| {
         let name = &program.messages[*message];
         (*values, format!("the contents of `{name}`"))
     }));
-    all.sort_by(|a, b| (b.0, &a.1).cmp(&(a.0, &b.1)));
-    all.truncate(LARGEST_MAX);
-    all
+    entries.sort_by(|a, b| (b.0, &a.1).cmp(&(a.0, &b.1)));
+    entries.truncate(LARGEST_MAX);
+    entries
 }
 
 /// Describes a violated claim for results and messages: by its name or, for a step invariant, by
@@ -110,7 +110,7 @@ pub fn description(program: &Program, claim: ClaimId) -> String {
     let ClaimKind::Never(never) = claim.kind else {
         return claim.name.clone();
     };
-    let what = match claim.register {
+    let subject = match claim.register {
         Some((role, register)) => {
             let role = &program.roles[role];
             let register = &role.registers[register].name;
@@ -118,5 +118,5 @@ pub fn description(program: &Program, claim: ClaimId) -> String {
         }
         None => format!("`{}`", claim.name),
     };
-    format!("{what} {}", never.word())
+    format!("{subject} {}", never.word())
 }

@@ -15,11 +15,11 @@ pub struct Layout {
 
 impl Layout {
     /// Creates a layout for this many actors, with room for at least this many messages.
-    pub fn new(actors: usize, messages: usize) -> Layout {
-        let locals = actors.div_ceil(4);
+    pub fn new(n_actors: usize, n_messages: usize) -> Layout {
+        let locals = n_actors.div_ceil(4);
         Layout {
             locals,
-            width: locals + messages.div_ceil(64).max(1),
+            width: locals + n_messages.div_ceil(64).max(1),
         }
     }
 
@@ -61,21 +61,23 @@ impl Layout {
 
     /// Iterates over the messages in flight, in the order of their numbers.
     pub fn flying(self, row: &[u64]) -> impl Iterator<Item = u32> {
-        (0..).zip(&row[self.locals..]).flat_map(|(at, word)| {
-            let rests = successors(Some(*word), |rest| Some(rest & rest.wrapping_sub(1)))
-                .take_while(|rest| *rest != 0);
-            rests.map(move |rest| at * 64 + rest.trailing_zeros())
-        })
+        (0..)
+            .zip(&row[self.locals..])
+            .flat_map(|(word_index, word)| {
+                let rests = successors(Some(*word), |rest| Some(rest & rest.wrapping_sub(1)))
+                    .take_while(|rest| *rest != 0);
+                rests.map(move |rest| word_index * 64 + rest.trailing_zeros())
+            })
     }
 
     /// Calls `visit` with each message in flight that is also in a bit set, in the order of their
     /// numbers. `mask_word` returns one word of that set.
     #[inline]
-    pub fn each(self, row: &[u64], among: impl Fn(usize) -> u64, mut visit: impl FnMut(u32)) {
-        for (at, word) in row[self.locals..].iter().enumerate() {
-            let mut rest = *word & among(at);
+    pub fn each(self, row: &[u64], mask_word: impl Fn(usize) -> u64, mut visit: impl FnMut(u32)) {
+        for (word_index, word) in row[self.locals..].iter().enumerate() {
+            let mut rest = *word & mask_word(word_index);
             while rest != 0 {
-                visit(at as u32 * 64 + rest.trailing_zeros());
+                visit(word_index as u32 * 64 + rest.trailing_zeros());
                 rest &= rest - 1;
             }
         }

@@ -53,10 +53,10 @@ impl Steps {
     /// Creates a checker with empty caches.
     pub fn new(table: &Transitions<'_>) -> Steps {
         let program = table.program();
-        let mut all = Vec::new();
+        let mut invariants = Vec::new();
         for (claim, reads) in followed(program) {
             let actors = table.actors_read(&reads);
-            all.push(WatchedValue {
+            invariants.push(WatchedValue {
                 claim,
                 slots: vec![(EMPTY, 0); if actors.len() <= KEYED_MAX { SLOTS } else { 0 }],
                 actors,
@@ -67,7 +67,7 @@ impl Steps {
                 bytes: 0,
             });
         }
-        Steps { all }
+        Steps { all: invariants }
     }
 
     /// Checks an initial state, in which evaluating a value may already cause a runtime error.
@@ -88,15 +88,15 @@ impl Steps {
         before: &[u64],
         after: &[u64],
     ) -> Option<Violation> {
-        self.all.iter_mut().find_map(|followed| {
+        self.all.iter_mut().find_map(|invariant| {
             // Clearing between the two lookups would invalidate the first index.
-            if followed.bytes > BYTES_MAX {
-                followed.forget();
+            if invariant.bytes > BYTES_MAX {
+                invariant.forget();
             }
 
-            let before = followed.held(table, layout, before);
-            let after = followed.held(table, layout, after);
-            followed.judge(table, before, after)
+            let before = invariant.held(table, layout, before);
+            let after = invariant.held(table, layout, after);
+            invariant.judge(table, before, after)
         })
     }
 }
@@ -118,8 +118,8 @@ impl WatchedValue {
         let mut key = 0;
         for (actor, role) in &self.actors {
             let local = layout.local(row, *actor);
-            let view = self.views[*role].view(&self.reads, *role, local, table);
-            key = key << 16 | u128::from((view - 1) as u16);
+            let projection = self.views[*role].view(&self.reads, *role, local, table);
+            key = key << 16 | u128::from((projection - 1) as u16);
         }
 
         let slot = slot(key);
@@ -133,15 +133,15 @@ impl WatchedValue {
     fn evaluate(&mut self, table: &Transitions<'_>, layout: Layout, row: &[u64]) -> u32 {
         let seen = seen(0, table, layout, row);
         let claim = &table.program().claims[self.claim];
-        let all = values(table.rules, &claim.condition, &seen);
-        let held: Held = all.into_iter().map(|(_, value)| value).collect();
+        let bindings = values(table.rules, &claim.condition, &seen);
+        let computed: Held = bindings.into_iter().map(|(_, value)| value).collect();
 
         let next = u32::try_from(self.found.len()).expect("they are forgotten before");
-        let number = *self.numbers.entry(held.clone()).or_insert(next);
+        let number = *self.numbers.entry(computed.clone()).or_insert(next);
         if number == next {
-            let values: usize = held.iter().flatten().map(Value::bytes).sum();
+            let values: usize = computed.iter().flatten().map(Value::bytes).sum();
             self.bytes += 2 * (size_of::<Held>() + values);
-            self.found.push(held);
+            self.found.push(computed);
         }
         number
     }
@@ -151,8 +151,8 @@ impl WatchedValue {
         match (before, after) {
             (Ok(before), Ok(after)) => {
                 let never = table.program().claims[self.claim].never()?;
-                let mut all = before.iter().zip(after);
-                let is_broken = all.any(|(before, after)| !keeps(never, before, after));
+                let mut pairs = before.iter().zip(after);
+                let is_broken = pairs.any(|(before, after)| !keeps(never, before, after));
                 is_broken.then_some(Violation::Claim(self.claim))
             }
             (Err(error), _) | (_, Err(error)) => Some(Violation::Error(error.clone())),

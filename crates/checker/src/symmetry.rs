@@ -53,33 +53,33 @@ impl Symmetry {
 
         // The index of a permutation is a mixed-radix number with one digit per class: the
         // lexicographic rank of that class's order. `find_candidates` relies on this.
-        let mut all: Vec<Vec<u8>> = vec![(0..n_actors).collect()];
+        let mut mappings: Vec<Vec<u8>> = vec![(0..n_actors).collect()];
         for actors in &table.blocks.blocks {
             let block: Vec<u8> = actors.iter().map(|actor| *actor as u8).collect();
 
             let mut next = Vec::new();
-            for who in all {
+            for mapping in mappings {
                 for order in orders(&block) {
-                    let mut who = who.clone();
-                    for (actor, whom) in actors.iter().zip(order) {
-                        who[*actor] = whom;
+                    let mut mapping = mapping.clone();
+                    for (actor, target) in actors.iter().zip(order) {
+                        mapping[*actor] = target;
                     }
-                    next.push(who);
+                    next.push(mapping);
                 }
             }
-            all = next;
+            mappings = next;
         }
 
-        let permutation = |who| Permutation {
-            who,
+        let permutation = |mapping| Permutation {
+            who: mapping,
             locals: vec![Vec::new(); n_roles],
             messages: Vec::new(),
         };
-        let blocks = table.blocks.blocks.iter();
+        let classes = table.blocks.blocks.iter();
         Symmetry {
-            arrangements: blocks.map(|it| arrangements(it.len())).collect(),
+            arrangements: classes.map(|class| arrangements(class.len())).collect(),
             blocks: table.blocks.clone(),
-            permutations: all.into_iter().map(permutation).collect(),
+            permutations: mappings.into_iter().map(permutation).collect(),
             bytes: 0,
         }
     }
@@ -97,8 +97,8 @@ impl Symmetry {
     }
 
     /// Returns the permutation with this index, as the new position of every actor.
-    pub fn who(&self, nth: usize) -> &[u8] {
-        &self.permutations[nth].who
+    pub fn who(&self, index: usize) -> &[u8] {
+        &self.permutations[index].who
     }
 
     /// Sorts interchangeable actors, so that a row represents all states that differ from it only
@@ -117,20 +117,23 @@ impl Symmetry {
 
         self.candidates(table, layout, row, scratch);
         let Scratch {
-            orders, best, next, ..
+            orders: candidates,
+            best,
+            next,
+            ..
         } = scratch;
         // Only the identity: the row is sorted already.
-        if orders[..] == [0] {
+        if candidates[..] == [0] {
             return Ok(0);
         }
 
         best.clear();
         let mut chosen = 0;
-        for nth in orders.iter().copied() {
-            let has_room = self.permutations[nth].apply(nth, table, layout, row, next)?;
-            if has_room && (best.is_empty() || next < best) {
+        for index in candidates.iter().copied() {
+            let is_interned = self.permutations[index].apply(index, table, layout, row, next)?;
+            if is_interned && (best.is_empty() || next < best) {
                 std::mem::swap(best, next);
-                chosen = nth;
+                chosen = index;
             }
         }
 
@@ -151,43 +154,43 @@ impl Symmetry {
         scratch: &mut Scratch,
     ) {
         let keys = &mut scratch.keys;
-        let all = &mut scratch.orders;
-        all.clear();
-        all.push(0);
+        let indices = &mut scratch.orders;
+        indices.clear();
+        indices.push(0);
 
-        for (block, arrangements) in self.blocks.blocks.iter().zip(&self.arrangements) {
+        for (class, tie_orders) in self.blocks.blocks.iter().zip(&self.arrangements) {
             keys.clear();
-            for actor in block {
+            for actor in class {
                 let local = layout.local(row, *actor);
                 keys.push((table.local_shape(table.role(*actor), local), 0));
             }
 
             // Messages take longer to compare, so they only decide between equal local states.
-            let (mut places, mut ties) = sorted(keys);
+            let (mut positions, mut ties) = sorted(keys);
             if ties != 0 {
-                for (actor, key) in block.iter().zip(&mut *keys) {
+                for (actor, key) in class.iter().zip(&mut *keys) {
                     key.1 = shape_of_messages(table, layout, row, *actor);
                 }
-                (places, ties) = sorted(keys);
+                (positions, ties) = sorted(keys);
             }
 
             // Every order of the earlier classes combines with every order of this one.
-            let count = block.len();
+            let count = class.len();
             let n_orders: usize = (1..=count).product();
-            let before = all.len();
-            let mut tied = arrangements[ties].as_slice();
+            let before = indices.len();
+            let mut tied = tie_orders[ties].as_slice();
             if before * tied.len() > TRIED_MAX {
                 tied = &tied[..1];
             }
 
             for order in &tied[1..] {
-                let rank = rank(|place| places[usize::from(order[place])], count);
-                (0..before).for_each(|nth| all.push(all[nth] * n_orders + rank));
+                let rank = rank(|position| positions[usize::from(order[position])], count);
+                (0..before).for_each(|index| indices.push(indices[index] * n_orders + rank));
             }
 
-            let rank = rank(|place| places[place], count);
-            for nth in &mut all[..before] {
-                *nth = *nth * n_orders + rank;
+            let rank = rank(|position| positions[position], count);
+            for index in &mut indices[..before] {
+                *index = *index * n_orders + rank;
             }
         }
     }
@@ -195,38 +198,38 @@ impl Symmetry {
     /// Computes the missing image of a local state or a message.
     pub fn fill(&mut self, miss: Miss, table: &mut Transitions<'_>) {
         match miss {
-            Miss::Image(nth, role, local) => {
-                let permutation = &mut self.permutations[nth];
-                let who = &permutation.who;
+            Miss::Image(index, role, local) => {
+                let permutation = &mut self.permutations[index];
+                let mapping = &permutation.who;
                 let mut state = table.locals(role)[usize::from(local)].clone();
 
                 for value in &mut state.registers {
-                    *value = permuted(value, who);
+                    *value = permuted(value, mapping);
                 }
                 for (from, message) in &mut state.waits {
-                    *from = ActorId(who[usize::from(from.0)]);
-                    *message = permuted_message(message, who);
+                    *from = ActorId(mapping[usize::from(from.0)]);
+                    *message = permuted_message(message, mapping);
                 }
 
                 let image = table.local(role, &state);
-                let known = &mut permutation.locals[role];
-                self.bytes += grow(known, usize::from(local));
-                known[usize::from(local)] = image.map_or(NO_ROOM, u32::from);
+                let images = &mut permutation.locals[role];
+                self.bytes += grow(images, usize::from(local));
+                images[usize::from(local)] = image.map_or(NO_ROOM, u32::from);
             }
 
-            Miss::MessageImage(nth, message) => {
-                let permutation = &mut self.permutations[nth];
-                let who = &permutation.who;
+            Miss::MessageImage(index, message) => {
+                let permutation = &mut self.permutations[index];
+                let mapping = &permutation.who;
                 let mut image = table.message(message).clone();
                 for actor in [&mut image.from, &mut image.to] {
-                    *actor = ActorId(who[usize::from(actor.0)]);
+                    *actor = ActorId(mapping[usize::from(actor.0)]);
                 }
-                image.message = permuted_message(&image.message, who);
+                image.message = permuted_message(&image.message, mapping);
 
                 let image = table.message_number(image);
-                let known = &mut permutation.messages;
-                self.bytes += grow(known, message as usize);
-                known[message as usize] = image;
+                let images = &mut permutation.messages;
+                self.bytes += grow(images, message as usize);
+                images[message as usize] = image;
             }
 
             _ => unreachable!("others fill other misses"),
@@ -235,10 +238,10 @@ impl Symmetry {
 }
 
 /// Extends `images` to include `index`, and returns how many more bytes that takes.
-fn grow(known: &mut Vec<u32>, at: usize) -> usize {
-    let before = known.len();
-    known.resize(before.max(at + 1), UNKNOWN);
-    (known.len() - before) * size_of::<u32>()
+fn grow(images: &mut Vec<u32>, index: usize) -> usize {
+    let before = images.len();
+    images.resize(before.max(index + 1), UNKNOWN);
+    (images.len() - before) * size_of::<u32>()
 }
 
 impl Permutation {
@@ -246,33 +249,33 @@ impl Permutation {
     #[inline]
     fn apply(
         &self,
-        nth: usize,
+        permutation_index: usize,
         table: &Transitions<'_>,
         layout: Layout,
         row: &[u64],
-        next: &mut Vec<u64>,
+        out: &mut Vec<u64>,
     ) -> Result<bool, Miss> {
-        next.clear();
-        next.resize(row.len(), 0);
+        out.clear();
+        out.resize(row.len(), 0);
 
         for actor in 0..self.who.len() {
             let role = table.role(actor);
             let local = layout.local(row, actor);
-            let known = self.locals[role].get(usize::from(local));
-            match known.copied().unwrap_or(UNKNOWN) {
-                UNKNOWN => return Err(Miss::Image(nth, role, local)),
+            let cached = self.locals[role].get(usize::from(local));
+            match cached.copied().unwrap_or(UNKNOWN) {
+                UNKNOWN => return Err(Miss::Image(permutation_index, role, local)),
                 NO_ROOM => return Ok(false),
-                image => layout.set_local(next, usize::from(self.who[actor]), image as u16),
+                image => layout.set_local(out, usize::from(self.who[actor]), image as u16),
             }
         }
         if table.counts_clicks {
-            layout.set_local(next, self.who.len(), layout.local(row, self.who.len()));
+            layout.set_local(out, self.who.len(), layout.local(row, self.who.len()));
         }
 
-        for (at, word) in row[layout.locals..].iter().enumerate() {
+        for (word_index, word) in row[layout.locals..].iter().enumerate() {
             let mut rest = *word;
             while rest != 0 {
-                let message = at as u32 * 64 + rest.trailing_zeros();
+                let message = word_index as u32 * 64 + rest.trailing_zeros();
                 rest &= rest - 1;
 
                 let image = self
@@ -281,12 +284,12 @@ impl Permutation {
                     .copied()
                     .unwrap_or(UNKNOWN);
                 if image == UNKNOWN {
-                    return Err(Miss::MessageImage(nth, message));
+                    return Err(Miss::MessageImage(permutation_index, message));
                 }
                 if image as usize >= layout.messages() {
                     return Err(Miss::Wide);
                 }
-                layout.add(next, image);
+                layout.add(out, image);
             }
         }
         Ok(true)
@@ -301,10 +304,10 @@ fn shape_of_messages(table: &Transitions<'_>, layout: Layout, row: &[u64], actor
         |word| table.messages_of(actor, word),
         |message| {
             let is_to = u64::from(table.receiver(message) == actor);
-            let shape = table.message_shape(message) ^ is_to;
+            let hash = table.message_shape(message) ^ is_to;
             // Mix before adding, or flipping the low bits of two hashes could cancel out. The
             // multiplier is 2⁶⁴ divided by the golden ratio.
-            sum = sum.wrapping_add((shape ^ shape >> 29).wrapping_mul(0x9E37_79B9_7F4A_7C15));
+            sum = sum.wrapping_add((hash ^ hash >> 29).wrapping_mul(0x9E37_79B9_7F4A_7C15));
         },
     );
     sum
@@ -314,36 +317,37 @@ fn shape_of_messages(table: &Transitions<'_>, layout: Layout, row: &[u64], actor
 /// ties: bit `i` is set if the sorted keys `i` and `i + 1` are equal.
 #[inline]
 fn sorted(keys: &[(u64, u64)]) -> ([u8; BLOCK_MAX], usize) {
-    let mut places = [0u8; BLOCK_MAX];
+    let mut order = [0u8; BLOCK_MAX];
 
-    for nth in 0..keys.len() {
-        let mut at = nth;
-        while at > 0 && keys[usize::from(places[at - 1])] > keys[nth] {
-            places[at] = places[at - 1];
-            at -= 1;
+    for index in 0..keys.len() {
+        let mut position = index;
+        while position > 0 && keys[usize::from(order[position - 1])] > keys[index] {
+            order[position] = order[position - 1];
+            position -= 1;
         }
-        places[at] = nth as u8;
+        order[position] = index as u8;
     }
 
-    let ties = (1..keys.len())
-        .filter(|at| keys[usize::from(places[*at])] == keys[usize::from(places[*at - 1])]);
-    let ties = ties.fold(0, |ties, at| ties | 1 << (at - 1));
-    (places, ties)
+    let ties = (1..keys.len()).filter(|position| {
+        keys[usize::from(order[*position])] == keys[usize::from(order[*position - 1])]
+    });
+    let ties = ties.fold(0, |ties, position| ties | 1 << (position - 1));
+    (order, ties)
 }
 
 /// Returns the lexicographic rank of the permutation of `n` actors that moves the actor at
 /// `order(position)` to `position`.
 #[inline]
 fn rank(order: impl Fn(usize) -> u8, n: usize) -> usize {
-    let mut places = [0u8; BLOCK_MAX];
-    (0..n).for_each(|place| places[usize::from(order(place))] = place as u8);
+    let mut positions = [0u8; BLOCK_MAX];
+    (0..n).for_each(|position| positions[usize::from(order(position))] = position as u8);
 
     // The Lehmer code of the permutation, read as a number in the factorial number system.
     let mut rank = 0;
-    for nth in 0..n {
-        let later = places[nth + 1..n].iter();
-        let smaller = later.filter(|later| **later < places[nth]).count();
-        rank = rank * (n - nth) + smaller;
+    for index in 0..n {
+        let later = positions[index + 1..n].iter();
+        let smaller = later.filter(|later| **later < positions[index]).count();
+        rank = rank * (n - index) + smaller;
     }
     rank
 }
@@ -351,45 +355,45 @@ fn rank(order: impl Fn(usize) -> u8, n: usize) -> usize {
 /// Returns, for each mask of ties among `n` sorted keys (see [`sort_keys`]), the orders that leave
 /// the keys sorted. Only the identity if there would be too many.
 fn arrangements(n: usize) -> Vec<Vec<Vec<u8>>> {
-    let all = orders(&(0..n as u8).collect::<Vec<u8>>());
-    let mut arrangements = Vec::new();
+    let all_orders = orders(&(0..n as u8).collect::<Vec<u8>>());
+    let mut by_mask = Vec::new();
     for ties in 0..1 << n.saturating_sub(1) {
         // Positions with equal keys belong to one group.
-        let group = |place: u8| {
-            let before = 0..usize::from(place);
-            before.filter(|at| ties >> at & 1 == 0).count()
+        let group = |position: u8| {
+            let before = 0..usize::from(position);
+            before.filter(|index| ties >> index & 1 == 0).count()
         };
-        let is_kept = |order: &&Vec<u8>| {
-            let mut places = (0..).zip(*order);
-            places.all(|(at, place)| group(at) == group(*place))
+        let stays_sorted = |order: &&Vec<u8>| {
+            let mut positions = (0..).zip(*order);
+            positions.all(|(index, position)| group(index) == group(*position))
         };
 
-        let mut kept: Vec<Vec<u8>> = all.iter().filter(is_kept).cloned().collect();
-        if kept.len() > TRIED_MAX {
-            kept.truncate(1);
+        let mut valid: Vec<Vec<u8>> = all_orders.iter().filter(stays_sorted).cloned().collect();
+        if valid.len() > TRIED_MAX {
+            valid.truncate(1);
         }
-        arrangements.push(kept);
+        by_mask.push(valid);
     }
-    arrangements
+    by_mask
 }
 
 /// Returns all permutations of some items, in lexicographic order.
-fn orders<T: Copy>(actors: &[T]) -> Vec<Vec<T>> {
-    if actors.len() <= 1 {
-        return vec![actors.to_vec()];
+fn orders<T: Copy>(items: &[T]) -> Vec<Vec<T>> {
+    if items.len() <= 1 {
+        return vec![items.to_vec()];
     }
 
-    let mut all = Vec::new();
-    for (nth, first) in actors.iter().enumerate() {
-        let mut rest = actors.to_vec();
-        rest.remove(nth);
+    let mut permutations = Vec::new();
+    for (index, first) in items.iter().enumerate() {
+        let mut rest = items.to_vec();
+        rest.remove(index);
 
         for mut order in orders(&rest) {
             order.insert(0, *first);
-            all.push(order);
+            permutations.push(order);
         }
     }
-    all
+    permutations
 }
 
 #[cfg(test)]
@@ -400,11 +404,18 @@ mod tests {
     fn permutations_are_numbered_as_they_are_listed() {
         for n in 1..=5 {
             let all = orders(&(0..n as u8).collect::<Vec<u8>>());
-            for (nth, who) in all.iter().enumerate() {
-                let at = |place: usize| who.iter().position(|it| usize::from(*it) == place);
+            for (index, mapping) in all.iter().enumerate() {
+                let source_of = |position: usize| {
+                    mapping
+                        .iter()
+                        .position(|target| usize::from(*target) == position)
+                };
                 assert_eq!(
-                    rank(|place| at(place).expect("somebody is there") as u8, n),
-                    nth
+                    rank(
+                        |position| source_of(position).expect("somebody is there") as u8,
+                        n
+                    ),
+                    index
                 );
             }
         }

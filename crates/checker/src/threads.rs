@@ -19,8 +19,8 @@ mod in_turns {
     pub struct Scope;
 
     impl Scope {
-        pub fn spawn<T>(&self, part: impl FnOnce() -> T) -> Finished<T> {
-            Finished(part())
+        pub fn spawn<T>(&self, job: impl FnOnce() -> T) -> Finished<T> {
+            Finished(job())
         }
     }
 

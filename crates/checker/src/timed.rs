@@ -47,15 +47,15 @@ const PAUSES: u32 = 64;
 
 /// Plays `runs` timed runs, or fewer if one finds a violation.
 pub fn search(
-    question: &Question<'_>,
+    spec: &Question<'_>,
     seed: u32,
     runs: u32,
-    bounds: Bounds,
+    limits: Bounds,
     progress: &mut OnProgress<'_>,
 ) -> Finding {
-    let threads = u32::try_from(bounds.threads.max(1)).expect("a machine has fewer");
-    let round = question.states_between_news(ROUND as usize);
-    let round = u32::try_from(round).unwrap_or(ROUND);
+    let threads = u32::try_from(limits.threads.max(1)).expect("a machine has fewer");
+    let chunk_size = spec.states_between_news(ROUND as usize);
+    let chunk_size = u32::try_from(chunk_size).unwrap_or(ROUND);
 
     let mut finding = Finding {
         counted: Unit::Runs,
@@ -63,27 +63,30 @@ pub fn search(
     };
 
     let mut first = 0;
-    let mut broken: Option<(u32, Counterexample)> = None;
-    while first < runs && broken.is_none() {
-        let end = runs.min(first.saturating_add(round));
+    let mut failure: Option<(u32, Counterexample)> = None;
+    while first < runs && failure.is_none() {
+        let end = runs.min(first.saturating_add(chunk_size));
         let found: Vec<_> = threads::scope(|scope| {
-            let mut all = Vec::new();
-            for nth in 0..threads {
-                let share = (first + nth..end).step_by(threads as usize);
-                all.push(scope.spawn(move || many(question, seed, share)));
+            let mut handles = Vec::new();
+            for thread in 0..threads {
+                let share = (first + thread..end).step_by(threads as usize);
+                handles.push(scope.spawn(move || many(spec, seed, share)));
             }
 
-            all.into_iter()
-                .map(|one| one.join().expect("a run cannot panic"))
+            handles
+                .into_iter()
+                .map(|handle| handle.join().expect("a run cannot panic"))
                 .collect()
         });
 
-        for (found, wrong) in found {
+        for (found, failed) in found {
             finding.add(found);
-            if let Some(wrong) = wrong
-                && broken.as_ref().is_none_or(|known| wrong.0 < known.0)
+            if let Some(failed) = failed
+                && failure
+                    .as_ref()
+                    .is_none_or(|earliest| failed.0 < earliest.0)
             {
-                broken = Some(wrong);
+                failure = Some(failed);
             }
         }
 
@@ -93,22 +96,22 @@ pub fn search(
         }
     }
 
-    finding.complete = broken.is_none() && first == runs;
-    finding.broken = broken.map(|(_, broken)| broken);
+    finding.complete = failure.is_none() && first == runs;
+    finding.broken = failure.map(|(_, failure)| failure);
     finding
 }
 
 /// Plays one thread's share of the runs. Stops at the first counterexample, and returns it with the
 /// index of its run.
 fn many(
-    question: &Question<'_>,
+    spec: &Question<'_>,
     seed: u32,
-    runs: impl Iterator<Item = u32>,
+    run_indices: impl Iterator<Item = u32>,
 ) -> (Finding, Option<(u32, Counterexample)>) {
     let mut finding = Finding::default();
-    let asked = TimedClaims::of(question);
-    for nth in runs {
-        let mut run = TimedRun::new(&asked, seed, nth);
+    let checker = TimedClaims::of(spec);
+    for run_index in run_indices {
+        let mut run = TimedRun::new(&checker, seed, run_index);
         let violation = run.play().err();
 
         finding.states += 1;
@@ -120,11 +123,11 @@ fn many(
         }
 
         if let Some(violation) = violation {
-            return (finding, Some((nth, run.shortened(violation))));
+            return (finding, Some((run_index, run.shortened(violation))));
         }
 
         if run.is_over
-            && let Some(outcome) = claims::outcome_in(question.rules, &run.seen)
+            && let Some(outcome) = claims::outcome_in(spec.rules, &run.seen)
         {
             *finding.outcomes.entry(outcome).or_default() += 1;
         }
@@ -149,16 +152,16 @@ struct TimedRun<'a> {
 }
 
 impl<'a> TimedRun<'a> {
-    fn new(asked: &'a TimedClaims<'a>, seed: u32, nth: u32) -> TimedRun<'a> {
-        let question = asked.question;
-        let mut chance = Stream::new([seed, nth, 0, 4]);
+    fn new(checker: &'a TimedClaims<'a>, seed: u32, run_index: u32) -> TimedRun<'a> {
+        let spec = checker.question;
+        let mut rng = Stream::new([seed, run_index, 0, 4]);
         TimedRun {
-            question,
-            asked,
-            timing: Timing::drawn(chance.below(u32::MAX)),
-            chance,
+            question: spec,
+            asked: checker,
+            timing: Timing::drawn(rng.below(u32::MAX)),
+            chance: rng,
             clicks: Vec::new(),
-            seen: question.start.clone(),
+            seen: spec.start.clone(),
             judged: 0,
             events: Vec::new(),
             goals: BTreeSet::new(),
@@ -173,86 +176,95 @@ impl<'a> TimedRun<'a> {
         self.asked.state(&self.seen, &mut self.goals)?;
 
         let mut timeline = Timeline::open(stage)?;
-        let mut at = 0;
+        let mut time_ms = 0;
         loop {
-            at += 1 + self.chance.below(PAUSE_MS);
-            let played = timeline.run(stage, Until::Time(at));
+            time_ms += 1 + self.chance.below(PAUSE_MS);
+            let played = timeline.run(stage, Until::Time(time_ms));
             // A violation among the events before a runtime error comes first.
             self.judge(&timeline.events)?;
             played?;
 
-            let act = self.choose(stage, &timeline)?;
-            self.is_over = act.is_none() && timeline.is_at_rest();
-            if self.is_over || at > RUN_MS || timeline.events.len() > RUN_EVENTS {
+            let action = self.choose(stage, &timeline)?;
+            self.is_over = action.is_none() && timeline.is_at_rest();
+            if self.is_over || time_ms > RUN_MS || timeline.events.len() > RUN_EVENTS {
                 return Ok(());
             }
 
-            let Some(act) = act else { continue };
-            self.clicks.push(Click { at, act });
-            timeline.click(stage, act)?;
+            let Some(action) = action else { continue };
+            self.clicks.push(Click {
+                at: time_ms,
+                act: action,
+            });
+            timeline.click(stage, action)?;
             self.judge(&timeline.events)?;
         }
     }
 
     /// Picks the next action or fault at random.
-    fn choose(&mut self, stage: Stage<'_>, timeline: &Timeline) -> Computed<Option<Act>> {
-        let mut acts = Vec::new();
+    fn choose(&mut self, config: Stage<'_>, timeline: &Timeline) -> Computed<Option<Act>> {
+        let mut actions = Vec::new();
         for actor in self.question.rules.cluster.actors() {
-            acts.extend(timeline.offers(stage, actor)?);
+            actions.extend(timeline.offers(config, actor)?);
         }
 
         // If nothing else can happen, actors that are down either restart now or stay down.
-        let drawn = self.chance.below(RARE);
-        let comes_back =
-            drawn == 1 || (acts.is_empty() && timeline.is_at_rest() && drawn.is_multiple_of(2));
+        let roll = self.chance.below(RARE);
+        let wants_restart =
+            roll == 1 || (actions.is_empty() && timeline.is_at_rest() && roll.is_multiple_of(2));
 
-        let faults = self.faults(drawn, comes_back, &timeline.world);
-        let from = if faults.is_empty() { acts } else { faults };
-        let count = u32::try_from(from.len()).expect("a run has few of them");
-        Ok((count > 0).then(|| from[self.chance.below(count) as usize]))
+        let faults = self.faults(roll, wants_restart, &timeline.world);
+        let candidates = if faults.is_empty() { actions } else { faults };
+        let count = u32::try_from(candidates.len()).expect("a run has few of them");
+        Ok((count > 0).then(|| candidates[self.chance.below(count) as usize]))
     }
 
     /// Returns the faults that can happen now, of the kind that `roll` selects: see [`FAULT_ODDS`].
-    fn faults(&self, drawn: u32, comes_back: bool, world: &World) -> Vec<Act> {
+    fn faults(&self, roll: u32, wants_restart: bool, world: &World) -> Vec<Act> {
         let Question { rules, faults, .. } = self.question;
-        let all: Vec<ActorId> = rules.cluster.actors().collect();
-        let inside = all.iter().filter(|it| !World::is_outside(*rules, **it));
-        let mut acts = Vec::new();
+        let actors: Vec<ActorId> = rules.cluster.actors().collect();
+        let service = actors
+            .iter()
+            .filter(|target| !World::is_outside(*rules, **target));
+        let mut actions = Vec::new();
 
-        if drawn == 0 && faults.crashes {
-            let up = inside.clone().filter(|it| world.actors[**it].alive);
-            acts.extend(up.map(|it| Act::Actor(Fault::Kill, *it)));
+        if roll == 0 && faults.crashes {
+            let up = service
+                .clone()
+                .filter(|target| world.actors[**target].alive);
+            actions.extend(up.map(|target| Act::Actor(Fault::Kill, *target)));
         }
-        if comes_back && faults.restarts {
-            let down = all.iter().filter(|it| !world.actors[**it].alive);
-            acts.extend(down.map(|it| Act::Actor(Fault::Restart, *it)));
+        if wants_restart && faults.restarts {
+            let down = actors.iter().filter(|target| !world.actors[**target].alive);
+            actions.extend(down.map(|target| Act::Actor(Fault::Restart, *target)));
         }
-        if drawn == 2 && faults.losses {
+        if roll == 2 && faults.losses {
             let flying = world.flying.iter();
-            acts.extend(flying.map(|it| Act::Message(Fault::Drop, it.from, it.to, it.nth)));
+            actions.extend(
+                flying.map(|target| Act::Message(Fault::Drop, target.from, target.to, target.nth)),
+            );
         }
 
-        let network: &[Fault] = match drawn {
+        let network: &[Fault] = match roll {
             3 if faults.isolates => &[Fault::Isolate, Fault::Split],
             4 if faults.isolates => &[Fault::Heal],
             _ => &[],
         };
 
         // Healing needs an actor that is cut off; isolating or splitting needs one that is not.
-        for actor in inside.filter(|it| world.actors[**it].is_cut_off() == (drawn == 4)) {
-            acts.extend(network.iter().map(|fault| Act::Actor(*fault, *actor)));
+        for actor in service.filter(|target| world.actors[**target].is_cut_off() == (roll == 4)) {
+            actions.extend(network.iter().map(|fault| Act::Actor(*fault, *actor)));
         }
-        acts
+        actions
     }
 
     /// Checks the events since the last call.
     fn judge(&mut self, events: &[Event]) -> Result<(), Violation> {
         let new = &events[self.judged..];
-        let wrong = self.asked.events(new, &mut self.seen, &mut self.goals);
-        let count = wrong.as_ref().map_or(new.len(), |(nth, _)| nth + 1);
+        let violation = self.asked.events(new, &mut self.seen, &mut self.goals);
+        let count = violation.as_ref().map_or(new.len(), |(index, _)| index + 1);
         self.events.extend_from_slice(&new[..count]);
         self.judged += count;
-        wrong.map_or(Ok(()), |(_, wrong)| Err(wrong))
+        violation.map_or(Ok(()), |(_, violation)| Err(violation))
     }
 
     /// Turns the run into a counterexample, without the clicks and pauses that the violation does
@@ -268,14 +280,14 @@ impl<'a> TimedRun<'a> {
         };
 
         let mut clicks = self.clicks;
-        let mut at = 0;
-        while at < clicks.len() {
+        let mut index = 0;
+        while index < clicks.len() {
             let mut fewer = clicks.clone();
-            fewer.remove(at);
+            fewer.remove(index);
             match replay.again(&fewer, &best.violation) {
                 // Clicks that were needed only for the removed one can go now, so start again.
-                Some(broken) => (clicks, best, at) = (fewer, broken, 0),
-                None => at += 1,
+                Some(broken) => (clicks, best, index) = (fewer, broken, 0),
+                None => index += 1,
             }
         }
         replay.sooner(clicks, best)
@@ -293,11 +305,11 @@ struct TimedClaims<'a> {
 }
 
 impl<'a> TimedClaims<'a> {
-    fn of(question: &'a Question<'a>) -> TimedClaims<'a> {
-        let Rules { program, cluster } = question.rules;
+    fn of(spec: &'a Question<'a>) -> TimedClaims<'a> {
+        let Rules { program, cluster } = spec.rules;
         let compile = |claim: &Claim| Compiled::of(&claim.condition.body, cluster);
         TimedClaims {
-            question,
+            question: spec,
             compiled: program.claims.iter().map(compile).collect(),
             counts: program.asked_of_messages() != 0,
             follows: program.claims.iter().any(Claim::is_followed),
@@ -314,7 +326,7 @@ impl<'a> TimedClaims<'a> {
         events
             .iter()
             .enumerate()
-            .find_map(|(nth, event)| Some((nth, self.event(event, world, goals).err()?)))
+            .find_map(|(index, event)| Some((index, self.event(event, world, goals).err()?)))
     }
 
     /// Applies an event, and checks both the step and the state after it.
@@ -327,7 +339,7 @@ impl<'a> TimedClaims<'a> {
         let rules = self.question.rules;
         let actor = event.happened.actor;
         let before = world.actors[actor].clone();
-        let all_before = self.follows.then(|| world.clone());
+        let world_before = self.follows.then(|| world.clone());
         world.apply(rules, event.step)?;
 
         let after = &world.actors[actor];
@@ -340,13 +352,14 @@ impl<'a> TimedClaims<'a> {
             let role = rules.cluster.role(actor);
 
             let mut claims = rules.program.numbered_claims();
-            let broken = claims
-                .find(|(_, it)| claims::breaks(it, role, &before.registers, &after.registers));
-            if let Some((broken, _)) = broken {
-                return Err(Violation::Claim(broken));
+            let violated = claims.find(|(_, claim)| {
+                claims::breaks(claim, role, &before.registers, &after.registers)
+            });
+            if let Some((violated, _)) = violated {
+                return Err(Violation::Claim(violated));
             }
 
-            if let Some(before) = all_before {
+            if let Some(before) = world_before {
                 self.followed(&before, world)?;
             }
         }
@@ -357,7 +370,7 @@ impl<'a> TimedClaims<'a> {
     fn followed(&self, before: &World, after: &World) -> Result<(), Violation> {
         let rules = self.question.rules;
         let claims = rules.program.numbered_claims();
-        for (id, claim) in claims.filter(|(_, it)| it.is_followed()) {
+        for (id, claim) in claims.filter(|(_, candidate)| candidate.is_followed()) {
             if !claims::keeps_in(rules, claim, before, after)? {
                 return Err(Violation::Claim(id));
             }
@@ -370,15 +383,15 @@ impl<'a> TimedClaims<'a> {
         let Rules { program, cluster } = self.question.rules;
         let mut words: Vec<Vec<Word>> = Vec::new();
         let mut alive = 0;
-        for (nth, actor) in world.actors.iter().enumerate() {
+        for (index, actor) in world.actors.iter().enumerate() {
             words.push(actor.registers.iter().map(word).collect());
-            alive |= u64::from(actor.alive) << nth;
+            alive |= u64::from(actor.alive) << index;
         }
 
-        let everyone: Vec<&[Word]> = words.iter().map(Vec::as_slice).collect();
-        let view = View {
+        let registers: Vec<&[Word]> = words.iter().map(Vec::as_slice).collect();
+        let state = View {
             cluster,
-            everyone: &everyone,
+            everyone: &registers,
             alive,
         };
 
@@ -389,7 +402,7 @@ impl<'a> TimedClaims<'a> {
             }
 
             let compiled = self.compiled[id.0].as_ref();
-            let holds = match compiled.and_then(|it| view.value(it, &mut [0; 8])) {
+            let holds = match compiled.and_then(|expr| state.value(expr, &mut [0; 8])) {
                 Some(word) => word == 1,
                 None => claims::holds_in(self.question.rules, &claim.condition, world)?,
             };
@@ -414,35 +427,32 @@ struct Replay<'a> {
 impl Replay<'_> {
     /// Plays some clicks, and returns the run if it ends in the same violation.
     fn again(&self, clicks: &[Click], violation: &Violation) -> Option<Counterexample> {
-        let question = self.asked.question;
+        let spec = self.asked.question;
         // A run that ends in a runtime error has no events to show; the longer one is kept.
-        let timeline = play(
-            stage(question, self.timing),
-            clicks,
-            Until::Time(self.until),
-        )
-        .ok()?;
+        let timeline = play(stage(spec, self.timing), clicks, Until::Time(self.until)).ok()?;
 
-        let mut world = question.start.clone();
+        let mut world = spec.start.clone();
         let mut goals = BTreeSet::new();
-        let (nth, found) = self
+        let (index, found) = self
             .asked
             .events(&timeline.events, &mut world, &mut goals)?;
-        let events = timeline.events[..=nth].to_vec();
+        let events = timeline.events[..=index].to_vec();
         (found == *violation).then(|| broken(found, events))
     }
 
     /// Shortens the pause before each click in turn, if fewer events then lead to the same
     /// violation. Whatever repeats by itself until somebody clicks is of no interest.
     fn sooner(&self, mut clicks: Vec<Click>, mut best: Counterexample) -> Counterexample {
-        for nth in 0..clicks.len() {
-            let before = nth.checked_sub(1).map_or(0, |before| clicks[before].at);
-            let pause = clicks[nth].at - before;
+        for index in 0..clicks.len() {
+            let before = index.checked_sub(1).map_or(0, |before| clicks[before].at);
+            let pause = clicks[index].at - before;
             let shorter = (1..=PAUSES).map(|part| (pause - 1) * part / PAUSES);
 
-            let found = shorter.filter_map(|by| {
+            let found = shorter.filter_map(|shift_ms| {
                 let mut earlier = clicks.clone();
-                earlier[nth..].iter_mut().for_each(|click| click.at -= by);
+                earlier[index..]
+                    .iter_mut()
+                    .for_each(|click| click.at -= shift_ms);
                 Some((self.again(&earlier, &best.violation)?, earlier))
             });
 
@@ -464,11 +474,11 @@ fn broken(violation: Violation, events: Vec<Event>) -> Counterexample {
     }
 }
 
-fn stage<'s>(question: &'s Question<'_>, timing: &'s Timing) -> Stage<'s> {
+fn stage<'s>(spec: &'s Question<'_>, timing: &'s Timing) -> Stage<'s> {
     Stage {
-        rules: question.rules,
+        rules: spec.rules,
         drive: Drive::Auto,
-        opening: &question.start,
+        opening: &spec.start,
         timing,
         has_waits: true,
         told: None,

@@ -172,8 +172,8 @@ impl Everyone for Looked<'_> {
 
 impl<'a> Transitions<'a> {
     /// Creates an empty table.
-    pub fn new(question: &Question<'a>) -> Transitions<'a> {
-        let rules = question.rules;
+    pub fn new(spec: &Question<'a>) -> Transitions<'a> {
+        let rules = spec.rules;
         let roles: Vec<usize> = rules
             .cluster
             .actors()
@@ -186,22 +186,22 @@ impl<'a> Transitions<'a> {
         Transitions {
             rules,
             // Instant deliveries happen in the order of the actors, which breaks symmetry.
-            blocks: if question.reduced && !question.drive.is_network() {
-                Blocks::of(rules.program, rules.cluster, &question.start)
+            blocks: if spec.reduced && !spec.drive.is_network() {
+                Blocks::of(rules.program, rules.cluster, &spec.start)
             } else {
                 Blocks::none(rules.cluster)
             },
             watching: asking_of_messages(&groups),
             asked: rules.program.asked_of_messages(),
-            counted: question.counted_messages(),
+            counted: spec.counted_messages(),
             groups,
             followed: followed(rules.program)
                 .into_iter()
                 .map(|(_, reads)| reads)
                 .collect(),
-            counts_clicks: question.within.clicks.is_some(),
-            drive: question.drive,
-            at_once: question.crash_is_restart(),
+            counts_clicks: spec.within.clicks.is_some(),
+            drive: spec.drive,
+            at_once: spec.crash_is_restart(),
             numbers: vec![HashTable::new(); n_roles],
             locals: vec![Vec::new(); n_roles],
             words: vec![Vec::new(); n_roles],
@@ -289,8 +289,11 @@ impl<'a> Transitions<'a> {
 
     /// Returns one word of the bit set of the messages to or from an actor.
     #[inline]
-    pub fn messages_of(&self, actor: usize, word: usize) -> u64 {
-        self.messages_of[actor].get(word).copied().unwrap_or(0)
+    pub fn messages_of(&self, actor: usize, word_index: usize) -> u64 {
+        self.messages_of[actor]
+            .get(word_index)
+            .copied()
+            .unwrap_or(0)
     }
 
     /// Returns the channel index of an interned message.
@@ -304,14 +307,17 @@ impl<'a> Transitions<'a> {
     /// Returns the index of the channel on which a message travels. Crash notifications have
     /// channels of their own, after all others.
     pub fn channel_of(&self, from: ActorId, to: ActorId, message: &Message) -> usize {
-        let (from, to, tells_of_crash) = message.channel(self.rules.program, from, to);
-        let kind = usize::from(tells_of_crash) * self.actors();
+        let (from, to, is_crash_notification) = message.channel(self.rules.program, from, to);
+        let kind = usize::from(is_crash_notification) * self.actors();
         (kind + usize::from(from.0)) * self.actors() + usize::from(to.0)
     }
 
     /// Returns one word of the bit set of the messages on a channel.
-    pub fn messages_on(&self, channel: usize, word: usize) -> u64 {
-        self.messages_on[channel].get(word).copied().unwrap_or(0)
+    pub fn messages_on(&self, channel: usize, word_index: usize) -> u64 {
+        self.messages_on[channel]
+            .get(word_index)
+            .copied()
+            .unwrap_or(0)
     }
 
     /// Returns the number that a message gets when the one ahead of it is gone; for the first, its
@@ -376,7 +382,8 @@ impl<'a> Transitions<'a> {
     pub fn local(&mut self, role: usize, local: &LocalState) -> Computed<u16> {
         let locals = &self.locals[role];
         let hash = FxBuildHasher.hash_one(local);
-        if let Some(number) = self.numbers[role].find(hash, |at| locals[usize::from(*at)] == *local)
+        if let Some(number) =
+            self.numbers[role].find(hash, |index| locals[usize::from(*index)] == *local)
         {
             return Ok(*number);
         }
@@ -395,12 +402,12 @@ impl<'a> Transitions<'a> {
         self.locals[role].push(local.clone());
 
         let locals = &self.locals[role];
-        let hash_of = |at: &u16| FxBuildHasher.hash_one(&locals[usize::from(*at)]);
+        let hash_of = |index: &u16| FxBuildHasher.hash_one(&locals[usize::from(*index)]);
         self.numbers[role].insert_unique(hash, number, hash_of);
 
-        let waits: usize = local.waits.iter().map(|(_, message)| message.bytes()).sum();
-        let registers: usize = local.registers.iter().map(Value::bytes).sum();
-        self.bytes += 2 * size_of::<LocalState>() + registers + waits;
+        let inbox_bytes: usize = local.waits.iter().map(|(_, message)| message.bytes()).sum();
+        let register_bytes: usize = local.registers.iter().map(Value::bytes).sum();
+        self.bytes += 2 * size_of::<LocalState>() + register_bytes + inbox_bytes;
         Ok(number)
     }
 
@@ -410,7 +417,7 @@ impl<'a> Transitions<'a> {
             return *number;
         }
 
-        let before = message.copy.checked_sub(1).map(|copy| {
+        let previous = message.copy.checked_sub(1).map(|copy| {
             self.message_number(InFlight {
                 copy,
                 ..message.clone()
@@ -425,10 +432,10 @@ impl<'a> Transitions<'a> {
         self.copies.push(UNKNOWN);
 
         // Link the copies here, so that the link exists no matter who interned this one.
-        if let Some(like) = before {
-            self.copies[like as usize] = number;
+        if let Some(previous_number) = previous {
+            self.copies[previous_number as usize] = number;
         }
-        self.nearer.push(before.unwrap_or(number));
+        self.nearer.push(previous.unwrap_or(number));
 
         for actor in [from, to] {
             note(&mut self.messages_of[actor], number);
@@ -449,7 +456,7 @@ impl<'a> Transitions<'a> {
     pub fn receive(&self, local: u16, message: u32) -> Result<TransitionId, Miss> {
         self.known[self.receiver(message)]
             .get(usize::from(local))
-            .and_then(|it| it.receive.get(self.places[message as usize] as usize))
+            .and_then(|cached| cached.receive.get(self.places[message as usize] as usize))
             .copied()
             .filter(|id| *id != UNKNOWN)
             .ok_or(Miss::Receive(local, message))
@@ -459,9 +466,9 @@ impl<'a> Transitions<'a> {
     /// the actions that wait for a click or for time.
     #[inline]
     pub fn actions(&self, actor: usize, local: u16) -> Result<&[TransitionId], Miss> {
-        let known = self.known[actor].get(usize::from(local));
-        known
-            .and_then(|it| it.actions.as_deref())
+        let cached = self.known[actor].get(usize::from(local));
+        cached
+            .and_then(|entry| entry.actions.as_deref())
             .ok_or(Miss::Actions(actor, local))
     }
 
@@ -476,32 +483,36 @@ impl<'a> Transitions<'a> {
     pub fn looking(
         &self,
         actor: usize,
-        local: impl Fn(usize) -> u16,
+        local_of: impl Fn(usize) -> u16,
     ) -> Result<&[TransitionId], Miss> {
-        let mut view = View::default();
+        let mut locals = View::default();
         (0..self.roles.len())
-            .zip(&mut view)
-            .for_each(|(of, place)| *place = local(of));
+            .zip(&mut locals)
+            .for_each(|(other, slot)| *slot = local_of(other));
         self.looked
-            .get(&(actor, view))
+            .get(&(actor, locals))
             .map(Vec::as_slice)
-            .ok_or(Miss::Look(actor, view))
+            .ok_or(Miss::Look(actor, locals))
     }
 
     /// Looks up how many actions of an actor in a local state are manual, immediate and timed.
     #[inline]
     pub fn ready(&self, actor: usize, local: u16) -> Result<[u32; 3], Miss> {
-        let known = self.known[actor]
+        let cached = self.known[actor]
             .get(usize::from(local))
-            .filter(|it| it.actions.is_some());
-        known.map(|it| it.ready).ok_or(Miss::Actions(actor, local))
+            .filter(|entry| entry.actions.is_some());
+        cached
+            .map(|entry| entry.ready)
+            .ok_or(Miss::Actions(actor, local))
     }
 
     /// Looks up the effect of a crash, including the restart if both are one transition.
     #[inline]
     pub fn crash(&self, actor: usize, local: u16) -> Result<TransitionId, Miss> {
-        let known = self.known[actor].get(usize::from(local)).map(|it| it.crash);
-        known
+        let cached = self.known[actor]
+            .get(usize::from(local))
+            .map(|entry| entry.crash);
+        cached
             .filter(|id| *id != UNKNOWN)
             .ok_or(Miss::Crash(actor, local))
     }
@@ -509,10 +520,10 @@ impl<'a> Transitions<'a> {
     /// Looks up the effect of restarting a crashed actor.
     #[inline]
     pub fn restart(&self, actor: usize, local: u16) -> Result<TransitionId, Miss> {
-        let known = self.known[actor]
+        let cached = self.known[actor]
             .get(usize::from(local))
-            .map(|it| it.restart);
-        known
+            .map(|entry| entry.restart);
+        cached
             .filter(|id| *id != UNKNOWN)
             .ok_or(Miss::Restart(actor, local))
     }
@@ -545,7 +556,7 @@ impl<'a> Transitions<'a> {
             Miss::Actions(actor, local) => {
                 let actions = self.find_actions(actor, local)?;
 
-                let mut ready = [0; 3];
+                let mut counts = [0; 3];
                 for id in &actions {
                     let Transition {
                         is_click, is_timed, ..
@@ -555,15 +566,15 @@ impl<'a> Transitions<'a> {
                     } else {
                         1 + usize::from(*is_timed)
                     };
-                    ready[kind] += 1;
+                    counts[kind] += 1;
                 }
 
-                let known = self.known(actor, local);
-                known.ready = ready;
-                known.actions = Some(actions);
+                let cached = self.known(actor, local);
+                cached.ready = counts;
+                cached.actions = Some(actions);
             }
 
-            Miss::Look(actor, view) => self.look(actor, view)?,
+            Miss::Look(actor, locals) => self.look(actor, locals)?,
             Miss::Crash(actor, local) => {
                 let id = self.find_crash(actor, local)?;
                 self.known(actor, local).crash = id;
@@ -573,9 +584,9 @@ impl<'a> Transitions<'a> {
                 self.known(actor, local).restart = id;
             }
             Miss::Copy(message) => {
-                let like = self.message(message).clone();
-                let copy = like.copy + 1;
-                self.copies[message as usize] = self.message_number(InFlight { copy, ..like });
+                let original = self.message(message).clone();
+                let copy = original.copy + 1;
+                self.copies[message as usize] = self.message_number(InFlight { copy, ..original });
             }
             Miss::Image(..)
             | Miss::MessageImage(..)
@@ -593,17 +604,17 @@ impl<'a> Transitions<'a> {
         let InFlight {
             from,
             to,
-            message: what,
+            message: content,
             ..
         } = self.message(message);
         let from = *from;
         let to = *to;
 
         let actor = usize::from(to.0);
-        let place = self.places[message as usize] as usize;
+        let index = self.places[message as usize] as usize;
         let state = &self.locals[self.roles[actor]][usize::from(local)];
         let is_in_order = self.rules.program.keeps_order();
-        let is_queued = is_queued(self.rules, to, what);
+        let is_queued = is_queued(self.rules, to, content);
 
         let id = if !state.alive {
             NOTHING
@@ -611,21 +622,21 @@ impl<'a> Transitions<'a> {
             self.find_arrival(to, local, message)?
         } else {
             // A queued message waits for its guards, and for those before it.
-            let acting = self.acting(to, &state.registers);
-            let waits = is_queued
-                && (!acting.takes(what, from)? || first_waiting(&acting, state)?.is_some());
-            if waits {
+            let context = self.acting(to, &state.registers);
+            let must_wait = is_queued
+                && (!context.takes(content, from)? || first_waiting(&context, state)?.is_some());
+            if must_wait {
                 LATER
             } else {
-                let effect = acting.receive(what, from)?;
+                let effect = context.receive(content, from)?;
                 self.transition_of(to, local, effect)?
             }
         };
 
         let receive = &mut self.known(actor, local).receive;
-        let grown = (place + 1).saturating_sub(receive.len());
-        receive.resize(receive.len().max(place + 1), UNKNOWN);
-        receive[place] = id;
+        let grown = (index + 1).saturating_sub(receive.len());
+        receive.resize(receive.len().max(index + 1), UNKNOWN);
+        receive[index] = id;
         self.bytes += grown * 4;
         Ok(())
     }
@@ -636,9 +647,9 @@ impl<'a> Transitions<'a> {
         let mut state = self.locals[role][usize::from(local)].clone();
         let InFlight { from, message, .. } = self.message(message).clone();
         state.waits.push((from, message));
-        let waits = self.local(role, &state)?;
-        let all = self.follow(to, waits, None)?;
-        Ok(self.push(role, local, all))
+        let enqueued = self.local(role, &state)?;
+        let transition = self.follow(to, enqueued, None)?;
+        Ok(self.push(role, local, transition))
     }
 
     fn find_actions(&mut self, actor: usize, local: u16) -> Computed<Vec<TransitionId>> {
@@ -649,19 +660,19 @@ impl<'a> Transitions<'a> {
             return Ok(actions);
         }
 
-        if let Some(at) = first_waiting(&self.acting(id, &state.registers), &state)? {
-            let mut waits = state.waits.clone();
-            let (from, message) = waits.remove(at);
+        if let Some(index) = first_waiting(&self.acting(id, &state.registers), &state)? {
+            let mut inbox = state.waits.clone();
+            let (from, message) = inbox.remove(index);
             let role = self.roles[actor];
             let rest = LocalState {
-                waits,
+                waits: inbox,
                 ..state.clone()
             };
-            let taken = self.local(role, &rest)?;
+            let dequeued = self.local(role, &rest)?;
             let effect = self.acting(id, &state.registers).receive(&message, from)?;
             let handled = Transition {
                 handles: true,
-                ..self.follow(id, taken, effect)?
+                ..self.follow(id, dequeued, effect)?
             };
             actions.push(self.push(role, local, handled));
         }
@@ -673,14 +684,14 @@ impl<'a> Transitions<'a> {
             }
 
             let effect = self.acting(id, &state.registers).act(choice)?;
-            let found = self.transition_of(id, local, Some(effect))?;
-            actions.extend(Some(found).filter(|id| *id != NOTHING));
+            let transition = self.transition_of(id, local, Some(effect))?;
+            actions.extend(Some(transition).filter(|id| *id != NOTHING));
         }
         Ok(actions)
     }
 
     /// Computes and caches an actor's actions that read other actors.
-    fn look(&mut self, actor: usize, view: View) -> Computed<()> {
+    fn look(&mut self, actor: usize, locals: View) -> Computed<()> {
         if self.roles.len() > LOOKED_AT_MAX {
             return Err(RuntimeError {
                 message: format!("more than {LOOKED_AT_MAX} actors who look at each other"),
@@ -689,16 +700,16 @@ impl<'a> Transitions<'a> {
         }
 
         let role = self.roles[actor];
-        let local = view[actor];
+        let local = locals[actor];
         let state = &self.locals[role][usize::from(local)];
 
         let others = self
             .roles
             .iter()
-            .zip(view)
+            .zip(locals)
             .map(|(role, local)| self.registers(*role, local));
         let others = Looked(others.collect());
-        let acting = Acting {
+        let context = Acting {
             others: Some(&others),
             ..self.acting(actor_id(actor), &state.registers)
         };
@@ -706,21 +717,21 @@ impl<'a> Transitions<'a> {
         let rules = &self.rules.program.roles[role].rules;
         let mut effects = Vec::new();
         if state.alive {
-            for choice in acting.enabled()? {
+            for choice in context.enabled()? {
                 if rules[choice.rule].looks {
-                    effects.push(acting.act(choice)?);
+                    effects.push(context.act(choice)?);
                 }
             }
         }
 
         let mut actions = Vec::new();
         for effect in effects {
-            let found = self.transition_of(actor_id(actor), local, Some(effect))?;
-            actions.extend(Some(found).filter(|id| *id != NOTHING));
+            let transition = self.transition_of(actor_id(actor), local, Some(effect))?;
+            actions.extend(Some(transition).filter(|id| *id != NOTHING));
         }
 
         self.bytes += size_of::<(usize, View)>() + 2 * size_of::<Vec<u32>>();
-        self.looked.insert((actor, view), actions);
+        self.looked.insert((actor, locals), actions);
         Ok(())
     }
 
@@ -774,23 +785,23 @@ impl<'a> Transitions<'a> {
         let registers = first(program, cluster, id, Some(&state.registers))?;
         let effect = self.acting(id, &registers).restart()?;
 
-        let back = LocalState {
+        let restarted = LocalState {
             registers,
             alive: true,
             waits: Vec::new(),
         };
-        let up = self.local(role, &back)?;
+        let up = self.local(role, &restarted)?;
 
         let has_rule = effect.is_some();
-        let mut all = self.follow(id, up, effect)?;
+        let mut transition = self.follow(id, up, effect)?;
 
         // The state right after the restart has to be checked too. With a restart rule,
         // `append_effect` records the intermediate states.
-        if !has_rule && all.local != up {
-            all.between.insert(0, (up, 0));
+        if !has_rule && transition.local != up {
+            transition.between.insert(0, (up, 0));
         }
 
-        Ok(self.push(role, local, all))
+        Ok(self.push(role, local, transition))
     }
 
     /// Interns the transition that an effect causes, or returns `NO_EFFECT`.
@@ -801,11 +812,14 @@ impl<'a> Transitions<'a> {
         effect: Option<Effect>,
     ) -> Computed<TransitionId> {
         let role = self.roles[usize::from(actor.0)];
-        let all = self.follow(actor, before, effect)?;
-        if all.local == before && all.sends.is_empty() && all.between.is_empty() {
+        let transition = self.follow(actor, before, effect)?;
+        if transition.local == before
+            && transition.sends.is_empty()
+            && transition.between.is_empty()
+        {
             Ok(NOTHING)
         } else {
-            Ok(self.push(role, before, all))
+            Ok(self.push(role, before, transition))
         }
     }
 
@@ -817,15 +831,15 @@ impl<'a> Transitions<'a> {
         before: u16,
         effect: Option<Effect>,
     ) -> Computed<Transition> {
-        let mut all = Transition {
+        let mut transition = Transition {
             local: before,
             ..Transition::default()
         };
 
         let mut sends = Vec::new();
         if let Some(mut effect) = effect {
-            all.chosen = effect.chosen.take().map(Box::new);
-            self.run(actor, effect, None, &mut all, &mut sends)?;
+            transition.chosen = effect.chosen.take().map(Box::new);
+            self.run(actor, effect, None, &mut transition, &mut sends)?;
         }
 
         if self.drive.is_automatic() {
@@ -833,10 +847,10 @@ impl<'a> Transitions<'a> {
             settle(
                 rules,
                 actor,
-                &mut (&mut *self, &mut all, &mut sends),
-                |(table, all, _)| table.next_at_once(actor, all.local),
-                |(table, all, sends), (handled, effect)| {
-                    table.run(actor, effect, handled, all, sends)
+                &mut (&mut *self, &mut transition, &mut sends),
+                |(table, transition, _)| table.next_at_once(actor, transition.local),
+                |(table, transition, sends), (handled, effect)| {
+                    table.run(actor, effect, handled, transition, sends)
                 },
             )?;
         }
@@ -848,9 +862,9 @@ impl<'a> Transitions<'a> {
                 message,
                 copy: 0,
             });
-            all.sends.push(number);
+            transition.sends.push(number);
         }
-        Ok(all)
+        Ok(transition)
     }
 
     /// Appends the effect of one rule to a transition. `handled` is the inbox index of the message
@@ -860,29 +874,32 @@ impl<'a> Transitions<'a> {
         actor: ActorId,
         effect: Effect,
         handled: Option<usize>,
-        all: &mut Transition,
+        transition: &mut Transition,
         sends: &mut Vec<Sent>,
     ) -> Computed<()> {
         let role = self.roles[usize::from(actor.0)];
-        let mut waits = self.locals[role][usize::from(all.local)].waits.clone();
-        if let Some(at) = handled {
-            waits.remove(at);
+        let mut inbox = self.locals[role][usize::from(transition.local)]
+            .waits
+            .clone();
+        if let Some(index) = handled {
+            inbox.remove(index);
         }
 
         let after = LocalState {
             registers: effect.registers,
             alive: true,
-            waits,
+            waits: inbox,
         };
         let after = self.local(role, &after)?;
 
-        if !all.rules.is_empty() {
-            all.between.push((all.local, sends.len()));
+        if !transition.rules.is_empty() {
+            transition.between.push((transition.local, sends.len()));
         }
 
-        all.local = after;
+        transition.local = after;
         sends.extend(effect.sends);
-        all.rules
+        transition
+            .rules
             .push(u8::try_from(effect.rule).expect("a role has fewer rules"));
         Ok(())
     }
@@ -895,24 +912,24 @@ impl<'a> Transitions<'a> {
         actor: ActorId,
         local: u16,
     ) -> Computed<Option<(Option<usize>, Effect)>> {
-        let nth = usize::from(actor.0);
-        let state = &self.locals[self.roles[nth]][usize::from(local)];
-        let acting = self.acting(actor, &state.registers);
+        let actor_index = usize::from(actor.0);
+        let state = &self.locals[self.roles[actor_index]][usize::from(local)];
+        let context = self.acting(actor, &state.registers);
 
         if self.rules.program.keeps_order()
-            && let Some(at) = first_waiting(&acting, state)?
+            && let Some(index) = first_waiting(&context, state)?
         {
-            let (from, message) = &state.waits[at];
-            let effect = acting.receive(message, *from)?;
-            return Ok(effect.map(|effect| (Some(at), effect)));
+            let (from, message) = &state.waits[index];
+            let effect = context.receive(message, *from)?;
+            return Ok(effect.map(|effect| (Some(index), effect)));
         }
 
-        let next = acting
+        let next = context
             .enabled()?
             .into_iter()
-            .find(|it| self.is_immediate(nth, it.rule));
+            .find(|action| self.is_immediate(actor_index, action.rule));
         match next {
-            Some(choice) => Ok(Some((None, acting.act(choice)?))),
+            Some(choice) => Ok(Some((None, context.act(choice)?))),
             None => Ok(None),
         }
     }
@@ -924,14 +941,14 @@ impl<'a> Transitions<'a> {
     /// Returns the first step invariant about a single register that is violated along a path of
     /// local states.
     fn broken(&self, role: usize, before: u16, path: &[u16]) -> Option<ClaimId> {
-        let of = RoleId(role as u8);
+        let role_id = RoleId(role as u8);
         let mut before = self.registers(role, before);
 
         for after in path {
             let after = self.registers(role, *after);
             let mut claims = self.rules.program.numbered_claims();
-            let broken = claims.find(|(_, claim)| claims::breaks(claim, of, before, after));
-            if let Some((claim, _)) = broken {
+            let violated = claims.find(|(_, claim)| claims::breaks(claim, role_id, before, after));
+            if let Some((claim, _)) = violated {
                 return Some(claim);
             }
             before = after;
@@ -984,13 +1001,13 @@ impl<'a> Transitions<'a> {
     }
 
     fn known(&mut self, actor: usize, local: u16) -> &mut KnownState {
-        let known = &mut self.known[actor];
-        let at = usize::from(local);
-        if known.len() <= at {
-            self.bytes += (at + 1 - known.len()) * size_of::<KnownState>();
-            known.resize(at + 1, KnownState::default());
+        let entries = &mut self.known[actor];
+        let index = usize::from(local);
+        if entries.len() <= index {
+            self.bytes += (index + 1 - entries.len()) * size_of::<KnownState>();
+            entries.resize(index + 1, KnownState::default());
         }
-        &mut known[at]
+        &mut entries[index]
     }
 
     fn acting<'b>(&'b self, actor: ActorId, registers: &'b [Value]) -> Acting<'b> {
@@ -1008,10 +1025,10 @@ impl<'a> Transitions<'a> {
 }
 
 /// Returns the inbox index of the oldest message that an actor can handle.
-fn first_waiting(acting: &Acting<'_>, state: &LocalState) -> Computed<Option<usize>> {
-    for (at, (from, message)) in state.waits.iter().enumerate() {
-        if acting.takes(message, *from)? {
-            return Ok(Some(at));
+fn first_waiting(context: &Acting<'_>, state: &LocalState) -> Computed<Option<usize>> {
+    for (index, (from, message)) in state.waits.iter().enumerate() {
+        if context.takes(message, *from)? {
+            return Ok(Some(index));
         }
     }
     Ok(None)
@@ -1025,6 +1042,6 @@ fn note(bits: &mut Vec<u64>, message: u32) {
 }
 
 /// Converts an index in the cast to an actor id.
-pub fn actor_id(actor: usize) -> ActorId {
-    ActorId(u8::try_from(actor).expect("a cast has fewer actors"))
+pub fn actor_id(index: usize) -> ActorId {
+    ActorId(u8::try_from(index).expect("a cast has fewer actors"))
 }

@@ -48,15 +48,15 @@ struct Shape {
 }
 
 /// Returns the cause of an infinite state space, if a run to one of the deepest states shows one.
-pub fn grows(search: &Explored<'_>) -> Option<Unbounded> {
-    let question = search.model.question;
-    let farthest = search.level(search.n_levels() - 1);
-    let apart = farthest.len().div_ceil(LOOKED_AT).max(1);
-    let mut some = farthest.iter().rev().step_by(apart);
-    let mut model = Model::new(question).ok()?;
-    let mut left = STEPS_MAX;
-    some.find_map(|state| {
-        Run::new(question, moves_to(search, *state), &mut left)?.grows(&mut model, &mut left)
+pub fn grows(space: &Explored<'_>) -> Option<Unbounded> {
+    let spec = space.model.question;
+    let deepest = space.level(space.n_levels() - 1);
+    let stride = deepest.len().div_ceil(LOOKED_AT).max(1);
+    let mut samples = deepest.iter().rev().step_by(stride);
+    let mut model = Model::new(spec).ok()?;
+    let mut budget = STEPS_MAX;
+    samples.find_map(|state| {
+        Run::new(spec, moves_to(space, *state), &mut budget)?.grows(&mut model, &mut budget)
     })
 }
 
@@ -69,17 +69,17 @@ struct Run<'a> {
 
 impl<'a> Run<'a> {
     /// Replays a run, and deducts its steps from `budget`.
-    fn new(question: &'a Question<'a>, moves: Vec<Move>, left: &mut usize) -> Option<Run<'a>> {
-        let mut world = question.start.clone();
+    fn new(spec: &'a Question<'a>, moves: Vec<Move>, budget: &mut usize) -> Option<Run<'a>> {
+        let mut world = spec.start.clone();
         let mut worlds = vec![world.clone()];
-        for one in &moves {
-            *left = left.checked_sub(cost(&world))?;
-            steps(question.rules, &mut world, one, question.drive).ok()?;
+        for mv in &moves {
+            *budget = budget.checked_sub(cost(&world))?;
+            steps(spec.rules, &mut world, mv, spec.drive).ok()?;
             worlds.push(world.clone());
         }
 
         Some(Run {
-            question,
+            question: spec,
             moves,
             worlds,
         })
@@ -87,37 +87,39 @@ impl<'a> Run<'a> {
 
     /// Tries to pump segments of the run, shortest first, and returns what grows. The steps are
     /// deducted from `budget`.
-    fn grows(&self, model: &mut Model<'_>, left: &mut usize) -> Option<Unbounded> {
+    fn grows(&self, model: &mut Model<'_>, budget: &mut usize) -> Option<Unbounded> {
         let shapes: Vec<Vec<Shape>> = self.worlds.iter().map(shape).collect();
-        let parts = (1..shapes.len()).flat_map(|length| {
+        let segments = (1..shapes.len()).flat_map(|length| {
             let last = shapes.len() - length;
             (0..last).rev().map(move |from| from..from + length)
         });
-        let alike = parts.filter(|part| shapes[part.start] == shapes[part.end]);
+        let alike = segments.filter(|segment| shapes[segment.start] == shapes[segment.end]);
         alike
             .take(TRIED_MAX)
-            .find_map(|part| self.repeats(part, model, left))
+            .find_map(|segment| self.repeats(segment, model, budget))
     }
 
     /// Repeats a segment of the run, and returns what grows. `None` if it cannot be repeated
     /// forever, or nothing grows.
     fn repeats(
         &self,
-        part: Range<usize>,
+        segment: Range<usize>,
         model: &mut Model<'_>,
-        left: &mut usize,
+        budget: &mut usize,
     ) -> Option<Unbounded> {
         let rules = self.question.rules;
-        let first = &self.worlds[part.start];
-        let mut world = self.worlds[part.end].clone();
-        let moves: Vec<Repeated<'_>> = self.moves[part.clone()]
+        let first = &self.worlds[segment.start];
+        let mut world = self.worlds[segment.end].clone();
+        let moves: Vec<Repeated<'_>> = self.moves[segment.clone()]
             .iter()
-            .zip(&self.worlds[part])
-            .map(|(one, world)| Repeated::of(one, rules, world))
+            .zip(&self.worlds[segment])
+            .map(|(mv, world)| Repeated::of(mv, rules, world))
             .collect();
 
         // If clicks are bounded, none can be repeated forever.
-        if self.question.within.clicks.is_some() && moves.iter().any(|it| it.is_click(rules)) {
+        if self.question.within.clicks.is_some()
+            && moves.iter().any(|candidate| candidate.is_click(rules))
+        {
             return None;
         }
 
@@ -125,10 +127,10 @@ impl<'a> Run<'a> {
         for round in 0..rounds(self.question, first, &world) {
             let before = world.clone();
             let cost = cost(&before);
-            for one in &moves {
-                *left = left.checked_sub(cost)?;
-                let next = one.again(rules, &world);
-                if !next.is_some_and(|it| self.goes(&mut world, &it)) {
+            for mv in &moves {
+                *budget = budget.checked_sub(cost)?;
+                let next = mv.again(rules, &world);
+                if !next.is_some_and(|candidate| self.goes(&mut world, &candidate)) {
                     return self.fills_list(&moves, first, &before);
                 }
             }
@@ -150,9 +152,9 @@ impl<'a> Run<'a> {
     }
 
     /// Applies a move. Returns `false` if it is impossible or overfills a channel.
-    fn goes(&self, world: &mut World, one: &Move) -> bool {
+    fn goes(&self, world: &mut World, mv: &Move) -> bool {
         let before = self.question.within.per_channel.map(|_| world.clone());
-        steps(self.question.rules, world, one, self.question.drive).is_ok()
+        steps(self.question.rules, world, mv, self.question.drive).is_ok()
             && before.is_none_or(|before| has_room(self.question, &before, world))
     }
 
@@ -165,7 +167,7 @@ impl<'a> Run<'a> {
         }
 
         self.explained(moves, full.clone())
-            .filter(|it| matches!(it.what, Grows::Register(..)))
+            .filter(|growth| matches!(growth.what, Grows::Register(..)))
     }
 
     /// Plays one more round to find out which register or message grows, and which rule causes it.
@@ -175,9 +177,9 @@ impl<'a> Run<'a> {
         let mut changes = Vec::new();
         let mut sends = Vec::new();
         let mut clicks = false;
-        for one in moves {
+        for mv in moves {
             let mut now = world.clone();
-            let Some(next) = one.again(rules, &world) else {
+            let Some(next) = mv.again(rules, &world) else {
                 break;
             };
             let Ok(taken) = steps(rules, &mut world, &next, drive) else {
@@ -195,7 +197,7 @@ impl<'a> Run<'a> {
                 else {
                     continue;
                 };
-                let by = (usize::from(rules.cluster.role(actor).0), rule);
+                let cause = (usize::from(rules.cluster.role(actor).0), rule);
                 clicks |= rules.role(actor).rules[rule].is_by_hand();
 
                 let before = &before.actors[actor].registers;
@@ -203,20 +205,20 @@ impl<'a> Run<'a> {
                     if before[register] != *value {
                         changes.push(Change {
                             actor,
-                            by,
+                            by: cause,
                             register,
                         });
                     }
                 }
-                let sent = now.flying.iter().filter(|it| sent.contains(&it.id));
-                sends.extend(sent.map(|it| (by, it.message.name)));
+                let sent = now.flying.iter().filter(|item| sent.contains(&item.id));
+                sends.extend(sent.map(|item| (cause, item.message.name)));
             }
         }
 
         // A counter is a better explanation than a register that only copies it.
-        changes.retain(|it| it.value_in(&first) != it.value_in(&world));
-        let counts = |it: &&Change| counts_on(rules.program, it.by, it.register);
-        if let Some(change) = changes.iter().find(counts).or(changes.first()) {
+        changes.retain(|item| item.value_in(&first) != item.value_in(&world));
+        let is_counter = |item: &&Change| counts_on(rules.program, item.by, item.register);
+        if let Some(change) = changes.iter().find(is_counter).or(changes.first()) {
             return Some(Unbounded {
                 what: Grows::Register(change.by.0, change.register),
                 by: change.by,
@@ -229,14 +231,14 @@ impl<'a> Run<'a> {
             world
                 .flying
                 .iter()
-                .filter(|it| it.message.name == name)
+                .filter(|item| item.message.name == name)
                 .count()
         };
         let sends = sends.into_iter().rev();
-        let (by, name) = sends.max_by_key(|(_, name)| flying(*name))?;
+        let (cause, name) = sends.max_by_key(|(_, name)| flying(*name))?;
         Some(Unbounded {
             what: Grows::Messages(name),
-            by,
+            by: cause,
             clicks,
         })
     }
@@ -259,46 +261,52 @@ impl Change {
 /// Returns the cost of a step in this world. It grows with the world's size, because each step
 /// copies the world.
 fn cost(world: &World) -> usize {
-    let held = world.actors.iter().flat_map(|actor| &actor.registers);
-    let bytes: usize = held.map(Value::bytes).sum();
+    let registers = world.actors.iter().flat_map(|actor| &actor.registers);
+    let bytes: usize = registers.map(Value::bytes).sum();
     1 + world.flying.len() / MESSAGES + bytes / BYTES
 }
 
 /// Iterates over the length of each register that is a list, and 0 for each other register.
 fn lengths(world: &World) -> impl Iterator<Item = usize> {
-    let held = world.actors.iter().flat_map(|actor| &actor.registers);
-    held.map(|value| match value {
-        Value::List(all) => all.len(),
+    let registers = world.actors.iter().flat_map(|actor| &actor.registers);
+    registers.map(|value| match value {
+        Value::List(entries) => entries.len(),
         _ => 0,
     })
 }
 
 /// Whether a rule computes the new value of a register from its old one.
 fn counts_on(program: &Program, (role, rule): (usize, usize), register: usize) -> bool {
-    let mut counts = false;
+    let mut reads_itself = false;
     visit::statements(&program.roles[role].rules[rule].body, &mut |statement| {
         if let Instruction::Set(set, value) = &statement.does
             && usize::from(set.0) == register
         {
-            visit::expressions(value, &mut |expr| counts |= *expr == Expr::Register(*set));
+            visit::expressions(value, &mut |expr| {
+                reads_itself |= *expr == Expr::Register(*set)
+            });
         }
     });
-    counts
+    reads_itself
 }
 
 /// Returns how often to repeat a segment: until each counter has passed every number in the
 /// protocol that it can reach before a search runs out of local states.
-fn rounds(question: &Question<'_>, before: &World, after: &World) -> usize {
-    let mut apart = BTreeSet::new();
+fn rounds(spec: &Question<'_>, before: &World, after: &World) -> usize {
+    let mut increments = BTreeSet::new();
     for (before, after) in before.actors.iter().zip(&after.actors) {
         for (before, after) in before.registers.iter().zip(&after.registers) {
-            differences(before, after, &mut apart);
+            differences(before, after, &mut increments);
         }
     }
 
-    let Rules { program, cluster } = question.rules;
-    let mut numbers: BTreeSet<u32> = cluster.limits.iter().map(|it| it.unsigned_abs()).collect();
-    let mut note = |expr: &Expr| {
+    let Rules { program, cluster } = spec.rules;
+    let mut numbers: BTreeSet<u32> = cluster
+        .limits
+        .iter()
+        .map(|item| item.unsigned_abs())
+        .collect();
+    let mut collect_numbers = |expr: &Expr| {
         visit::expressions(expr, &mut |expr| {
             if let Expr::Value(Value::Number(number)) = expr {
                 numbers.insert(number.unsigned_abs());
@@ -306,29 +314,33 @@ fn rounds(question: &Question<'_>, before: &World, after: &World) -> usize {
         });
     };
     for rule in program.roles.iter().flat_map(|role| &role.rules) {
-        rule.guards.iter().for_each(|guard| note(&guard.condition));
-        visit::statements(&rule.body, &mut |it| {
-            visit::of_statement(it).into_iter().for_each(&mut note);
+        rule.guards
+            .iter()
+            .for_each(|guard| collect_numbers(&guard.condition));
+        visit::statements(&rule.body, &mut |item| {
+            visit::of_statement(item)
+                .into_iter()
+                .for_each(&mut collect_numbers);
         });
     }
 
-    let rounds = apart
+    let rounds = increments
         .iter()
-        .flat_map(|apart| numbers.iter().map(move |it| (it / apart) as usize));
-    2 * rounds.filter(|it| *it < LOCALS_MAX).max().unwrap_or(0) + ROUNDS
+        .flat_map(|increments| numbers.iter().map(move |item| (item / increments) as usize));
+    2 * rounds.filter(|item| *item < LOCALS_MAX).max().unwrap_or(0) + ROUNDS
 }
 
 /// Collects the differences between corresponding numbers in two values of the same shape.
-fn differences(before: &Value, after: &Value, apart: &mut BTreeSet<u32>) {
+fn differences(before: &Value, after: &Value, increments: &mut BTreeSet<u32>) {
     match (before, after) {
         (Value::Number(before), Value::Number(after)) if before != after => {
-            apart.insert(before.abs_diff(*after));
+            increments.insert(before.abs_diff(*after));
         }
         (Value::List(before), Value::List(after))
         | (Value::Record(before), Value::Record(after))
         | (Value::Table(_, before), Value::Table(_, after)) => {
             let pairs = before.iter().zip(after);
-            pairs.for_each(|(before, after)| differences(before, after, apart));
+            pairs.for_each(|(before, after)| differences(before, after, increments));
         }
         _ => {}
     }
@@ -338,11 +350,13 @@ fn differences(before: &Value, after: &Value, apart: &mut BTreeSet<u32>) {
 fn shape(world: &World) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for actor in &world.actors {
-        let waits = actor.inbox.iter();
+        let inbox = actor.inbox.iter();
         shapes.push(Shape {
             alive: actor.alive,
             registers: actor.registers.iter().map(outline).collect(),
-            waits: waits.map(|it| (it.from, it.message.name)).collect(),
+            waits: inbox
+                .map(|envelope| (envelope.from, envelope.message.name))
+                .collect(),
             open: actor.open.clone(),
         });
     }
@@ -353,8 +367,8 @@ fn outline(value: &Value) -> Value {
     match value {
         Value::Number(_) => Value::Number(0),
         Value::List(_) => Value::List(Vec::new()),
-        Value::Record(all) => Value::Record(all.iter().map(outline).collect()),
-        Value::Table(first, all) => Value::Table(*first, all.iter().map(outline).collect()),
+        Value::Record(entries) => Value::Record(entries.iter().map(outline).collect()),
+        Value::Table(first, entries) => Value::Table(*first, entries.iter().map(outline).collect()),
         value => value.clone(),
     }
 }
@@ -367,23 +381,27 @@ struct Repeated<'a> {
 }
 
 impl<'a> Repeated<'a> {
-    fn of(one: &'a Move, rules: Rules<'_>, world: &World) -> Repeated<'a> {
-        let rule = match one {
+    fn of(original: &'a Move, rules: Rules<'_>, world: &World) -> Repeated<'a> {
+        let rule = match original {
             Move::Receive {
                 from, to, message, ..
             } => runs(rules, world, *from, *to, message),
             _ => None,
         };
-        Repeated { one, rule }
+        Repeated {
+            one: original,
+            rule,
+        }
     }
 
     fn is_click(&self, rules: Rules<'_>) -> bool {
-        let Move::Act(actor, ran, _) = self.one else {
+        let Move::Act(actor, rule_indices, _) = self.one else {
             return false;
         };
-        let all = &rules.role(*actor).rules;
-        ran.first()
-            .is_some_and(|rule| all[usize::from(*rule)].is_by_hand())
+        let role_rules = &rules.role(*actor).rules;
+        rule_indices
+            .first()
+            .is_some_and(|rule| role_rules[usize::from(*rule)].is_by_hand())
     }
 
     /// Returns the corresponding move in a later world: the newest message with the same name that
@@ -394,25 +412,29 @@ impl<'a> Repeated<'a> {
             from,
             to,
             message,
-            past,
+            past: n_ahead,
             ..
         }
         | Move::Lose {
             from,
             to,
             message,
-            past,
+            past: n_ahead,
         }) = &mut next
         else {
             return Some(next);
         };
 
-        let fits = |it: &&Envelope| {
-            let is_alike = (it.from, it.to, it.message.name) == (*from, *to, message.name);
-            let is_next = !rules.program.keeps_order() || before(rules, world, it).count() == *past;
-            let runs_it =
-                || self.rule.is_none() || runs(rules, world, *from, *to, &it.message) == self.rule;
-            is_alike && is_next && runs_it()
+        let fits = |envelope: &&Envelope| {
+            let is_alike =
+                (envelope.from, envelope.to, envelope.message.name) == (*from, *to, message.name);
+            let is_next =
+                !rules.program.keeps_order() || before(rules, world, envelope).count() == *n_ahead;
+            let runs_same_rule = || {
+                self.rule.is_none()
+                    || runs(rules, world, *from, *to, &envelope.message) == self.rule
+            };
+            is_alike && is_next && runs_same_rule()
         };
         *message = world.flying.iter().rev().find(fits)?.message.clone();
         Some(next)
@@ -432,13 +454,13 @@ fn runs(
 }
 
 /// Returns a world as a search sees it: with duplicates allowed, identical messages count once.
-fn with_one_each(question: &Question<'_>, world: &World) -> World {
+fn with_one_each(spec: &Question<'_>, world: &World) -> World {
     let mut world = world.clone();
-    if question.faults.duplicates {
+    if spec.faults.duplicates {
         let mut seen = BTreeSet::new();
         world
             .flying
-            .retain(|it| seen.insert((it.from, it.to, it.message.clone())));
+            .retain(|envelope| seen.insert((envelope.from, envelope.to, envelope.message.clone())));
     }
     world
 }
@@ -482,7 +504,7 @@ role sink
             program: &program,
             cluster: &cluster,
         };
-        let question = Question {
+        let spec = Question {
             rules,
             start: World::first(rules).expect("it has first values"),
             drive: Drive::Step,
@@ -493,15 +515,15 @@ role sink
         };
 
         let act = |rule| Move::Act(ActorId(0), vec![rule], None);
-        let mut left = STEPS_MAX;
-        let run = Run::new(&question, vec![act(0), act(1), act(1)], &mut left).expect("it can run");
-        let mut model = Model::new(&question).expect("it has a start");
+        let mut budget = STEPS_MAX;
+        let run = Run::new(&spec, vec![act(0), act(1), act(1)], &mut budget).expect("it can run");
+        let mut model = Model::new(&spec).expect("it has a start");
 
         // The list is full, but it does not grow.
-        assert_eq!(run.grows(&mut model, &mut left), None);
+        assert_eq!(run.grows(&mut model, &mut budget), None);
         assert!(
-            left < 1_000,
-            "it has counted to 60,000 with {left} to spare"
+            budget < 1_000,
+            "it has counted to 60,000 with {budget} to spare"
         );
     }
 }

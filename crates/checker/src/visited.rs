@@ -49,8 +49,8 @@ impl Visited {
 
     /// Returns the row with this index.
     #[inline]
-    pub fn row(&self, nth: usize) -> &[u64] {
-        &self.words[nth * self.width..(nth + 1) * self.width]
+    pub fn row(&self, index: usize) -> &[u64] {
+        &self.words[index * self.width..(index + 1) * self.width]
     }
 
     /// Inserts a row. Returns its index, and whether it is new.
@@ -69,17 +69,17 @@ impl Visited {
             self.enlarge();
         }
 
-        let place = match self.find(hash, row) {
-            Ok(nth) => return (nth, false),
-            Err(place) => place,
+        let slot = match self.find(hash, row) {
+            Ok(index) => return (index, false),
+            Err(slot) => slot,
         };
 
         let mask = self.mask();
-        let nth = self.len;
-        self.table[place as usize] = hash as u32 & !mask | nth as u32;
+        let index = self.len;
+        self.table[slot as usize] = hash as u32 & !mask | index as u32;
         self.words.extend_from_slice(row);
         self.len += 1;
-        (nth, true)
+        (index, true)
     }
 
     /// Whether the set contains a row, given its [`hash_row`].
@@ -92,19 +92,19 @@ impl Visited {
     #[inline]
     fn find(&self, hash: u64, row: &[u64]) -> Result<usize, u32> {
         let mask = self.mask();
-        let mut place = hash as u32 & mask;
+        let mut slot = hash as u32 & mask;
         loop {
-            let entry = self.table[place as usize];
+            let entry = self.table[slot as usize];
             if entry == EMPTY {
-                return Err(place);
+                return Err(slot);
             }
 
-            let nth = (entry & mask) as usize;
-            if (entry ^ hash as u32) & !mask == 0 && is_same(self.row(nth), row) {
-                return Ok(nth);
+            let index = (entry & mask) as usize;
+            if (entry ^ hash as u32) & !mask == 0 && is_same(self.row(index), row) {
+                return Ok(index);
             }
 
-            place = (place + 1) & mask;
+            slot = (slot + 1) & mask;
         }
     }
 
@@ -143,13 +143,13 @@ impl Visited {
         self.table.resize(size, EMPTY);
 
         let mask = self.mask();
-        for nth in 0..self.len {
-            let hash = hash(self.row(nth)) as u32;
-            let mut place = hash & mask;
-            while self.table[place as usize] != EMPTY {
-                place = (place + 1) & mask;
+        for index in 0..self.len {
+            let hash = hash(self.row(index)) as u32;
+            let mut slot = hash & mask;
+            while self.table[slot as usize] != EMPTY {
+                slot = (slot + 1) & mask;
             }
-            self.table[place as usize] = hash & !mask | nth as u32;
+            self.table[slot as usize] = hash & !mask | index as u32;
         }
     }
 
@@ -159,8 +159,8 @@ impl Visited {
         let mut row = vec![0; width];
 
         self.words.reserve(old.len() * width);
-        for nth in 0..old.len() {
-            row[..old.width].copy_from_slice(old.row(nth));
+        for index in 0..old.len() {
+            row[..old.width].copy_from_slice(old.row(index));
             self.insert(&row);
         }
     }
@@ -178,8 +178,8 @@ impl Visited {
 
 /// Compares two rows of equal length. They are so short that calling `memcmp` would take longer.
 #[inline]
-fn is_same(one: &[u64], other: &[u64]) -> bool {
-    one.iter().zip(other).all(|(one, other)| one == other)
+fn is_same(a: &[u64], b: &[u64]) -> bool {
+    a.iter().zip(b).all(|(a, b)| a == b)
 }
 
 /// Hashes a row without its trailing zeros, so that it keeps its hash when it is widened.
@@ -200,8 +200,8 @@ mod tests {
     #[test]
     fn a_row_has_one_number_however_often_it_comes_and_however_wide() {
         let mut visited = Visited::new(2);
-        for nth in 0..1000 {
-            assert_eq!(visited.insert(&[nth, nth % 7]), (nth as usize, true));
+        for index in 0..1000 {
+            assert_eq!(visited.insert(&[index, index % 7]), (index as usize, true));
         }
         assert_eq!(visited.insert(&[500, 500 % 7]), (500, false));
         visited.widen(3);

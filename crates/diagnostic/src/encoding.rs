@@ -20,9 +20,9 @@ pub fn decoded(bytes: &[u8]) -> (String, bool) {
     }
 }
 
-fn from_utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> (String, bool) {
+fn from_utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> (String, bool) {
     let (pairs, rest) = bytes.as_chunks();
-    let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
+    let units: Vec<u16> = pairs.iter().copied().map(to_code_unit).collect();
     match String::from_utf16(&units) {
         Ok(text) if rest.is_empty() => (text, true),
         // A trailing odd byte leaves no trace in `units`, but the caller needs a `U+FFFD` to point
@@ -41,12 +41,12 @@ pub fn with_line_feeds(text: String) -> String {
 }
 
 /// Builds a file from segments of the old one and new text; see [`crate::Source::assemble`].
-pub fn composed(bytes: &[u8], parts: &[Part<'_>]) -> Option<Vec<u8>> {
-    let (written, true) = decoded(bytes) else {
+pub fn composed(bytes: &[u8], segments: &[Part<'_>]) -> Option<Vec<u8>> {
+    let (original, true) = decoded(bytes) else {
         return None;
     };
 
-    let line_end = match written.find(['\r', '\n']).map(|at| &written[at..]) {
+    let line_ending = match original.find(['\r', '\n']).map(|index| &original[index..]) {
         Some(end) if end.starts_with("\r\n") => "\r\n",
         Some(end) if end.starts_with('\r') => "\r",
         _ => "\n",
@@ -54,24 +54,24 @@ pub fn composed(bytes: &[u8], parts: &[Part<'_>]) -> Option<Vec<u8>> {
 
     // The ranges refer to normalized text, in which each `\r\n` is one byte shorter. To map an
     // offset back, add the number of `\r\n` before it.
-    let pairs: Vec<usize> = written
+    let crlf_offsets: Vec<usize> = original
         .match_indices("\r\n")
         .enumerate()
-        .map(|(nth, (at, _))| at - nth)
+        .map(|(n_earlier, (index, _))| index - n_earlier)
         .collect();
-    let place = |offset| offset + pairs.partition_point(|pair| *pair < offset);
+    let original_offset = |offset| offset + crlf_offsets.partition_point(|crlf| *crlf < offset);
 
-    let mut text = String::with_capacity(written.len());
-    for part in parts {
-        match part {
+    let mut text = String::with_capacity(original.len());
+    for segment in segments {
+        match segment {
             Part::Old(range) => add(
                 &mut text,
-                written.get(place(range.start)..place(range.end))?,
+                original.get(original_offset(range.start)..original_offset(range.end))?,
             ),
-            Part::Rest(start) => add(&mut text, written.get(place(*start)..)?),
+            Part::Rest(start) => add(&mut text, original.get(original_offset(*start)..)?),
             Part::New(new) => {
                 let new = with_line_feeds((*new).to_string());
-                add(&mut text, &new.replace('\n', line_end));
+                add(&mut text, &new.replace('\n', line_ending));
             }
         }
     }
@@ -80,19 +80,19 @@ pub fn composed(bytes: &[u8], parts: &[Part<'_>]) -> Option<Vec<u8>> {
 
 /// Appends a segment. In a file with mixed line endings, a `\r` and a `\n` may end up next to each
 /// other; an extra `\n` keeps them two line endings instead of one.
-fn add(text: &mut String, part: &str) {
-    if text.ends_with('\r') && part.starts_with('\n') {
+fn add(text: &mut String, segment: &str) {
+    if text.ends_with('\r') && segment.starts_with('\n') {
         text.push('\n');
     }
-    text.push_str(part);
+    text.push_str(segment);
 }
 
 /// Encodes `text` with the encoding and byte order mark of `original`.
-fn encoded(text: &str, file: &[u8]) -> Vec<u8> {
-    let marked = || "\u{feff}".encode_utf16().chain(text.encode_utf16());
-    match file {
-        [0xFF, 0xFE, ..] => marked().flat_map(u16::to_le_bytes).collect(),
-        [0xFE, 0xFF, ..] => marked().flat_map(u16::to_be_bytes).collect(),
+fn encoded(text: &str, original: &[u8]) -> Vec<u8> {
+    let units_with_bom = || "\u{feff}".encode_utf16().chain(text.encode_utf16());
+    match original {
+        [0xFF, 0xFE, ..] => units_with_bom().flat_map(u16::to_le_bytes).collect(),
+        [0xFE, 0xFF, ..] => units_with_bom().flat_map(u16::to_be_bytes).collect(),
         [0xEF, 0xBB, 0xBF, ..] => ["\u{feff}", text].concat().into_bytes(),
         _ => text.as_bytes().to_vec(),
     }
@@ -114,22 +114,20 @@ const MISREAD: [&str; 2] = [
 /// Returns its range and the original text, such as `→` for `â†’`.
 pub fn garbled(text: &str) -> Option<(Range<usize>, String)> {
     for part in text.split(['\n', '\t']) {
-        let Some(start) = part.find(|letter: char| !letter.is_ascii()) else {
+        let Some(start) = part.find(|ch: char| !ch.is_ascii()) else {
             continue;
         };
-        let letters = &part[start..];
-        let end = letters
-            .find(|letter: char| letter.is_ascii())
-            .unwrap_or(letters.len());
+        let rest = &part[start..];
+        let end = rest.find(|ch: char| ch.is_ascii()).unwrap_or(rest.len());
 
         // The whole cell or line must be valid UTF-8 under the code page. Text that people write
         // rarely is.
-        let meant = MISREAD
+        let repaired = MISREAD
             .iter()
-            .find(|all| as_utf8(part, all).is_some_and(|whole| !is_chance(&whole)));
-        if let Some(meant) = meant.and_then(|all| as_utf8(&letters[..end], all)) {
-            let at = part.as_ptr() as usize - text.as_ptr() as usize + start;
-            return Some((at..at + end, meant));
+            .find(|code_page| as_utf8(part, code_page).is_some_and(|whole| !is_chance(&whole)));
+        if let Some(repaired) = repaired.and_then(|code_page| as_utf8(&rest[..end], code_page)) {
+            let offset = part.as_ptr() as usize - text.as_ptr() as usize + start;
+            return Some((offset..offset + end, repaired));
         }
     }
     None
@@ -138,19 +136,19 @@ pub fn garbled(text: &str) -> Option<(Range<usize>, String)> {
 /// Returns whether a repair is probably a coincidence, as when `É…` decodes to `Ʌ`. That is assumed
 /// if it has just one or two characters outside Latin-1 and the blocks of punctuation and symbols
 /// (U+2000 to U+2BFF): real text in another script has more.
-fn is_chance(meant: &str) -> bool {
-    let foreign = |letter: &char| !matches!(letter, '\0'..='ÿ' | '\u{2000}'..='\u{2BFF}');
-    (1..3).contains(&meant.chars().filter(foreign).count())
+fn is_chance(repaired: &str) -> bool {
+    let is_unusual = |ch: &char| !matches!(ch, '\0'..='ÿ' | '\u{2000}'..='\u{2BFF}');
+    (1..3).contains(&repaired.chars().filter(is_unusual).count())
 }
 
 /// Encodes `text` with `code_page` and decodes the bytes as UTF-8. Returns `None` if either step
 /// fails.
-fn as_utf8(text: &str, all: &str) -> Option<String> {
-    let bytes = text.chars().map(|letter| {
-        if letter.is_ascii() {
-            u8::try_from(letter).ok()
+fn as_utf8(text: &str, code_page: &str) -> Option<String> {
+    let bytes = text.chars().map(|ch| {
+        if ch.is_ascii() {
+            u8::try_from(ch).ok()
         } else {
-            u8::try_from(128 + all.chars().position(|one| one == letter)?).ok()
+            u8::try_from(128 + code_page.chars().position(|candidate| candidate == ch)?).ok()
         }
     });
     String::from_utf8(bytes.collect::<Option<_>>()?).ok()
@@ -163,7 +161,7 @@ mod tests {
 
     #[test]
     fn an_edit_keeps_the_bytes_around_it() {
-        for (file, at, new, expected) in [
+        for (file, range, new, expected) in [
             (
                 &b"a\tb\r\nc\td\r\n"[..],
                 4..5,
@@ -182,17 +180,17 @@ mod tests {
             // The `\r` and the `\n` must not merge into one line ending.
             (b"a\rb\nc", 2..3, "", b"a\r\n\nc"),
         ] {
-            let edited = Source::replaced(file, &[(at, new)]);
+            let edited = Source::replaced(file, &[(range, new)]);
             assert_eq!(edited.as_deref(), Some(expected), "{file:?}");
         }
 
-        for (file, at) in [
+        for (file, range) in [
             (&b"\xFF"[..], 0..0),
             (b"\xFF\xFEa", 0..0),
             (b"\xC3\xA9", 1..2),
             (b"a", 1..2),
         ] {
-            assert_eq!(Source::replaced(file, &[(at, "")]), None, "{file:?}");
+            assert_eq!(Source::replaced(file, &[(range, "")]), None, "{file:?}");
         }
     }
 
@@ -212,14 +210,14 @@ mod tests {
 
     #[test]
     fn an_undone_edit_leads_back_to_the_same_bytes() {
-        let marks: [&[u8]; 4] = [b"", b"\xEF\xBB\xBF", b"\xFF\xFE", b"\xFE\xFF"];
+        let boms: [&[u8]; 4] = [b"", b"\xEF\xBB\xBF", b"\xFF\xFE", b"\xFE\xFF"];
         let ends: [&[&str]; 4] = [&["\n"], &["\r\n"], &["\r"], &["\r\n", "\n", "\r"]];
         let seed = &mut 1;
 
-        for nth in 0..20_000 {
-            let ends = ends[nth % 4];
+        for round in 0..20_000 {
+            let ends = ends[round % 4];
             let first = format!("first{}", ends[0]);
-            let file = encoded(&(first + &random_text(seed, ends)), marks[nth / 4 % 4]);
+            let file = encoded(&(first + &random_text(seed, ends)), boms[round / 4 % 4]);
             let text = |file: &[u8]| Source::read("a", file, &mut Vec::new()).text.clone();
             let before = text(&file);
 
@@ -263,7 +261,7 @@ mod tests {
             let found = garbled(text);
             let found = found
                 .as_ref()
-                .map(|(range, meant)| (&text[range.clone()], meant.as_str()));
+                .map(|(range, repaired)| (&text[range.clone()], repaired.as_str()));
             assert_eq!(found, expected, "{text}");
         }
     }

@@ -25,10 +25,10 @@ pub struct Instead {
 
 impl Help {
     /// Suggests replacing `word`, within the diagnostic's span, with `replacement`.
-    pub fn instead(mut self, word: &str, write: impl Into<String>) -> Help {
+    pub fn instead(mut self, word: &str, replacement: impl Into<String>) -> Help {
         self.instead = Some(Instead {
             of: word.to_string(),
-            meant: Some(write.into()),
+            meant: Some(replacement.into()),
             known: Vec::new(),
         });
         self

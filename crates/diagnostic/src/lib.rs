@@ -148,26 +148,26 @@ impl Source {
     ///
     /// Invalid bytes become `U+FFFD` and are reported as a single error, as are control characters.
     pub fn read(path: &str, bytes: &[u8], diagnostics: &mut Diagnostics) -> Arc<Source> {
-        let (text, is_whole) = encoding::decoded(bytes);
+        let (text, is_valid) = encoding::decoded(bytes);
         let text = encoding::with_line_feeds(text);
 
         let source = Source::new(path, text);
 
-        if !is_whole {
-            let excel = match path.rsplit('.').next() {
+        if !is_valid {
+            let excel_hint = match path.rsplit('.').next() {
                 Some("tsv") => ", or in Excel as “Unicode Text”",
                 Some("csv") => ", in Excel as “CSV UTF-8”",
                 _ => "",
             };
 
-            let not_text = |place, _| {
+            let encoding_error = |span, _| {
                 let message = format!("`{path}` is not UTF-8 text");
-                let help = format!("save the file as UTF-8{excel}");
-                Diagnostic::mistake(place, message).help(help)
+                let help = format!("save the file as UTF-8{excel_hint}");
+                Diagnostic::mistake(span, message).help(help)
             };
 
-            let is_wrong = |letter| letter == char::REPLACEMENT_CHARACTER;
-            source.find(is_wrong, not_text, diagnostics);
+            let is_replacement = |ch| ch == char::REPLACEMENT_CHARACTER;
+            source.find(is_replacement, encoding_error, diagnostics);
         }
 
         source.check(diagnostics);
@@ -181,29 +181,30 @@ impl Source {
     /// endings. New text uses the file's first line ending. Returns `None` if the file cannot be
     /// decoded or a range is invalid.
     pub fn replaced(bytes: &[u8], edits: &[(Range<usize>, &str)]) -> Option<Vec<u8>> {
-        let mut parts = Vec::new();
-        let mut next = 0;
-        for (range, new) in edits {
-            parts.extend([Part::Old(next..range.start), Part::New(new)]);
-            next = range.end;
+        let mut segments = Vec::new();
+        let mut offset = 0;
+        for (range, replacement) in edits {
+            segments.extend([Part::Old(offset..range.start), Part::New(replacement)]);
+            offset = range.end;
         }
-        parts.push(Part::Rest(next));
+        segments.push(Part::Rest(offset));
 
-        Source::composed(bytes, &parts)
+        Source::composed(bytes, &segments)
     }
 
     /// Builds a new version of a text file from `segments`. Like [`Source::apply_edits`], but it
     /// can also reorder the old text.
-    pub fn composed(bytes: &[u8], parts: &[Part<'_>]) -> Option<Vec<u8>> {
-        encoding::composed(bytes, parts)
+    pub fn composed(bytes: &[u8], segments: &[Part<'_>]) -> Option<Vec<u8>> {
+        encoding::composed(bytes, segments)
     }
 
     /// Reports mojibake and control characters.
     pub fn check(self: &Arc<Self>, diagnostics: &mut Diagnostics) {
-        if let Some((range, meant)) = encoding::garbled(&self.text) {
-            let is = short(&self.text[range.clone()]).into_owned();
-            let was = short(&meant);
-            let message = format!("`{is}` was `{was}` before a program misread this file");
+        if let Some((range, original)) = encoding::garbled(&self.text) {
+            let garbled = short(&self.text[range.clone()]).into_owned();
+            let intended = short(&original);
+            let message =
+                format!("`{garbled}` was `{intended}` before a program misread this file");
             let help = "open the earlier file as UTF-8 (in Excel: Data, From Text/CSV, 65001), or \
                         write these letters again";
             diagnostics.push(Diagnostic::warning(self.place(range), message).help(help));
@@ -215,23 +216,20 @@ impl Source {
     /// Reports the first character that matches `is_invalid`, with a count of the others.
     fn find(
         self: &Arc<Self>,
-        is_wrong: impl Fn(char) -> bool,
-        mistake: impl Fn(Place, char) -> Diagnostic,
+        is_invalid: impl Fn(char) -> bool,
+        make_error: impl Fn(Place, char) -> Diagnostic,
         diagnostics: &mut Diagnostics,
     ) {
-        let mut wrong = self
-            .text
-            .char_indices()
-            .filter(|(_, letter)| is_wrong(*letter));
+        let mut invalid = self.text.char_indices().filter(|(_, ch)| is_invalid(*ch));
 
-        if let Some((at, letter)) = wrong.next() {
-            let label = match wrong.count() {
+        if let Some((offset, ch)) = invalid.next() {
+            let label = match invalid.count() {
                 0 => String::new(),
                 more => format!("and {more} more in this file"),
             };
 
-            let place = self.place(at..at + letter.len_utf8());
-            diagnostics.push(mistake(place, letter).label(label));
+            let span = self.place(offset..offset + ch.len_utf8());
+            diagnostics.push(make_error(span, ch).label(label));
         }
     }
 
@@ -263,11 +261,11 @@ impl Place {
 
 impl Diagnostic {
     /// Creates a diagnostic that stops the build.
-    pub fn mistake(place: Place, message: impl Into<String>) -> Diagnostic {
+    pub fn mistake(span: Place, message: impl Into<String>) -> Diagnostic {
         Diagnostic {
             severity: Severity::Mistake,
             message: message.into(),
-            place,
+            place: span,
             label: String::new(),
             also: Vec::new(),
             help: None,
@@ -276,10 +274,10 @@ impl Diagnostic {
     }
 
     /// Creates a diagnostic that does not stop the build.
-    pub fn warning(place: Place, message: impl Into<String>) -> Diagnostic {
+    pub fn warning(span: Place, message: impl Into<String>) -> Diagnostic {
         Diagnostic {
             severity: Severity::Warning,
-            ..Diagnostic::mistake(place, message)
+            ..Diagnostic::mistake(span, message)
         }
     }
 
@@ -296,22 +294,22 @@ impl Diagnostic {
     }
 
     /// Adds a secondary span with its label.
-    pub fn also(mut self, place: Place, label: impl Into<String>) -> Diagnostic {
-        self.also.push((place, label.into()));
+    pub fn also(mut self, span: Place, label: impl Into<String>) -> Diagnostic {
+        self.also.push((span, label.into()));
         self
     }
 }
 
 /// Returns whether `ch` is a control character other than a tab or a line ending.
-pub fn is_control(letter: char) -> bool {
-    letter.is_control() && !matches!(letter, '\t' | '\n' | '\r')
+pub fn is_control(ch: char) -> bool {
+    ch.is_control() && !matches!(ch, '\t' | '\n' | '\r')
 }
 
 /// Creates the error for a control character in a text.
-pub fn no_text(place: Place, letter: char) -> Diagnostic {
-    let code = u32::from(letter);
+pub fn no_text(span: Place, ch: char) -> Diagnostic {
+    let code = u32::from(ch);
     let message = format!("this text contains a control character, U+{code:04X}");
-    Diagnostic::mistake(place, message).help("remove it, or write a space")
+    Diagnostic::mistake(span, message).help("remove it, or write a space")
 }
 
 /// Returns whether any of these diagnostics stops the build.
@@ -339,8 +337,8 @@ pub fn with_article(word: &str) -> String {
 /// Formats a number with its noun in the singular or the plural: `1 slide`, `1,000 slides`.
 pub fn counted(number: impl TryInto<u64>, noun: &str) -> String {
     let number = number.try_into().unwrap_or(u64::MAX);
-    let ending = if number == 1 { "" } else { "s" };
-    format!("{} {noun}{ending}", grouped(number))
+    let suffix = if number == 1 { "" } else { "s" };
+    format!("{} {noun}{suffix}", grouped(number))
 }
 
 /// Formats a number with commas as thousands separators.
@@ -348,8 +346,8 @@ pub fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
 
-    for (at, digit) in digits.chars().enumerate() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             text.push(',');
         }
         text.push(digit);

@@ -33,10 +33,10 @@ impl Unreadable {
 pub fn read<T>(
     source: &Arc<Source>,
     diagnostics: &mut Diagnostics,
-    read: impl FnOnce(&Reader) -> T,
+    parse: impl FnOnce(&Reader) -> T,
 ) -> T {
     let reader = Reader::new(source);
-    let result = read(&reader);
+    let result = parse(&reader);
     diagnostics.extend(reader.into_diagnostics());
     result
 }
@@ -53,16 +53,16 @@ impl Reader {
     /// Reports an error with a help text.
     pub fn mistake(
         &self,
-        place: &Place,
+        span: &Place,
         message: impl Into<String>,
         help: impl Into<Help>,
     ) -> Unreadable {
-        self.report(Diagnostic::mistake(place.clone(), message).help(help))
+        self.report(Diagnostic::mistake(span.clone(), message).help(help))
     }
 
     /// Reports a warning with a help text.
-    pub fn warning(&self, place: &Place, message: impl Into<String>, help: impl Into<Help>) {
-        self.report(Diagnostic::warning(place.clone(), message).help(help));
+    pub fn warning(&self, span: &Place, message: impl Into<String>, help: impl Into<Help>) {
+        self.report(Diagnostic::warning(span.clone(), message).help(help));
     }
 
     /// Reports a diagnostic that the caller has built, for example one with labels.

@@ -17,8 +17,8 @@ pub fn render(diagnostics: &[Diagnostic]) -> String {
     let mut sorted: Vec<&Diagnostic> = diagnostics.iter().collect();
     sorted.sort_by_key(|one| (start(one), one.severity));
     // Duplicates have the same position, so the quadratic search only runs within small groups.
-    let all = sorted.chunk_by(|one, other| start(one) == start(other));
-    let sorted: Vec<&Diagnostic> = all.flat_map(distinct).collect();
+    let by_position = sorted.chunk_by(|one, other| start(one) == start(other));
+    let sorted: Vec<&Diagnostic> = by_position.flat_map(distinct).collect();
 
     let mut text = String::new();
     for diagnostic in sorted.iter().take(DRAWN_MAX) {
@@ -38,14 +38,17 @@ pub fn render(diagnostics: &[Diagnostic]) -> String {
 }
 
 /// Returns the path and offset that a diagnostic points at.
-fn start(one: &Diagnostic) -> (&str, usize) {
-    (&one.place.source.path, one.place.range.start)
+fn start(diagnostic: &Diagnostic) -> (&str, usize) {
+    (&diagnostic.place.source.path, diagnostic.place.range.start)
 }
 
 /// Removes duplicates, keeping the first of each.
-fn distinct<'d>(all: &[&'d Diagnostic]) -> Vec<&'d Diagnostic> {
-    let is_new = |nth: &usize| !all[..*nth].contains(&all[*nth]);
-    (0..all.len()).filter(is_new).map(|nth| all[nth]).collect()
+fn distinct<'d>(diagnostics: &[&'d Diagnostic]) -> Vec<&'d Diagnostic> {
+    let is_new = |index: &usize| !diagnostics[..*index].contains(&diagnostics[*index]);
+    (0..diagnostics.len())
+        .filter(is_new)
+        .map(|index| diagnostics[index])
+        .collect()
 }
 
 /// A labelled span of a diagnostic.
@@ -61,16 +64,16 @@ fn draw(diagnostic: &Diagnostic) -> String {
         Severity::Warning => Level::WARNING,
     };
 
-    let mut marks = vec![Mark {
+    let mut annotations = vec![Mark {
         kind: AnnotationKind::Primary,
         place: &diagnostic.place,
         label: &diagnostic.label,
     }];
 
-    for (place, label) in &diagnostic.also {
-        marks.push(Mark {
+    for (span, label) in &diagnostic.also {
+        annotations.push(Mark {
             kind: AnnotationKind::Context,
-            place,
+            place: span,
             label,
         });
     }
@@ -79,13 +82,14 @@ fn draw(diagnostic: &Diagnostic) -> String {
     // file gets its own, and so does each cell of a spreadsheet.
     let mut group = Group::with_title(level.primary_title(shown(&diagnostic.message)));
 
-    while let Some(Mark { place: first, .. }) = marks.first() {
-        let is_here =
-            |mark: &Mark| mark.place.source == first.source && mark.place.cell() == first.cell();
-        let (here, elsewhere): (Vec<Mark>, Vec<Mark>) = marks.into_iter().partition(is_here);
+    while let Some(Mark { place: first, .. }) = annotations.first() {
+        let is_here = |annotation: &Mark| {
+            annotation.place.source == first.source && annotation.place.cell() == first.cell()
+        };
+        let (here, elsewhere): (Vec<Mark>, Vec<Mark>) = annotations.into_iter().partition(is_here);
 
         group = with_snippet(group, &here);
-        marks = elsewhere;
+        annotations = elsewhere;
     }
 
     if let Some(help) = &diagnostic.help {
@@ -94,21 +98,24 @@ fn draw(diagnostic: &Diagnostic) -> String {
 
     // The snippet of a cell has no path, because its origin line names the cell. The library still
     // prints a `:::` line for the missing path, so we drop that.
-    let drawn = Renderer::styled().render(&[group]);
+    let rendered = Renderer::styled().render(&[group]);
     let is_empty_path =
         |line: &&str| anstream::adapter::strip_str(line).to_string().trim() == ":::";
-    drawn
+    rendered
         .split_inclusive('\n')
         .filter(|line| !is_empty_path(line))
         .collect()
 }
 
 /// Adds a snippet with the lines around `annotations`, which must be in one file or cell.
-fn with_snippet<'a>(mut group: Group<'a>, marks: &[Mark<'a>]) -> Group<'a> {
-    let first = marks[0].place;
+fn with_snippet<'a>(mut group: Group<'a>, annotations: &[Mark<'a>]) -> Group<'a> {
+    let first = annotations[0].place;
     let source = &first.source;
     let cell = first.cell();
-    let lines = lines_around(&source.text, marks.iter().map(|mark| mark.place));
+    let lines = lines_around(
+        &source.text,
+        annotations.iter().map(|annotation| annotation.place),
+    );
     let line_start = match cell {
         Some(cell) => cell.row as usize + 1,
         None => source.text[..lines.start].matches('\n').count() + 1,
@@ -126,9 +133,9 @@ fn with_snippet<'a>(mut group: Group<'a>, marks: &[Mark<'a>]) -> Group<'a> {
     }
 
     // Escaping can change the length of a character, so offsets must be mapped to the escaped text.
-    let at = |offset: usize| shown(&text[..offset - lines.start]).len();
-    for Mark { kind, place, label } in marks {
-        let span = at(place.range.start)..at(place.range.end);
+    let escaped_offset = |offset: usize| shown(&text[..offset - lines.start]).len();
+    for Mark { kind, place, label } in annotations {
+        let span = escaped_offset(place.range.start)..escaped_offset(place.range.end);
         let label = (!label.is_empty()).then(|| shown(label).into_owned());
         snippet = snippet.annotation(kind.span(span).label(label));
     }
@@ -137,11 +144,11 @@ fn with_snippet<'a>(mut group: Group<'a>, marks: &[Mark<'a>]) -> Group<'a> {
 
 /// Returns the range of whole lines that contain `spans`, so that rendering one error does not
 /// process a whole table.
-fn lines_around<'a>(text: &str, places: impl Iterator<Item = &'a Place>) -> Range<usize> {
+fn lines_around<'a>(text: &str, spans: impl Iterator<Item = &'a Place>) -> Range<usize> {
     // Starts inverted, so that the first span replaces both ends.
     let mut around = text.len()..0;
-    for place in places {
-        let Range { start, end } = place.range;
+    for span in spans {
+        let Range { start, end } = span.range;
         let start = text[..start].rfind('\n').map_or(0, |newline| newline + 1);
         let end = text[end..].find('\n').map_or(text.len(), |n| end + n);
         around = around.start.min(start)..around.end.max(end);
@@ -151,13 +158,13 @@ fn lines_around<'a>(text: &str, places: impl Iterator<Item = &'a Place>) -> Rang
 
 /// Formats the last line of a report, such as `2 mistakes, 1 warning`.
 fn count(diagnostics: &[&Diagnostic]) -> String {
-    let is_mistake = |one: &&&Diagnostic| one.severity == Severity::Mistake;
-    let mistakes = diagnostics.iter().filter(is_mistake).count();
-    let warnings = diagnostics.len() - mistakes;
+    let is_error = |diagnostic: &&&Diagnostic| diagnostic.severity == Severity::Mistake;
+    let errors = diagnostics.iter().filter(is_error).count();
+    let warnings = diagnostics.len() - errors;
 
     let mut parts = Vec::new();
 
-    for (number, noun) in [(mistakes, "mistake"), (warnings, "warning")] {
+    for (number, noun) in [(errors, "mistake"), (warnings, "warning")] {
         match number {
             0 => {}
             1 => parts.push(format!("1 {noun}")),

@@ -13,15 +13,15 @@ pub fn shown(text: &str) -> Cow<'_, str> {
     }
 
     let mut out = String::with_capacity(text.len() + 16);
-    let mut letters = text.chars().peekable();
+    let mut chars = text.chars().peekable();
 
-    while let Some(letter) = letters.next() {
-        match letter {
-            '\r' if letters.peek() == Some(&'\n') => {}
-            '\0'..='\u{1f}' if is_obeyed(letter) => out.extend(picture(letter)),
+    while let Some(ch) = chars.next() {
+        match ch {
+            '\r' if chars.peek() == Some(&'\n') => {}
+            '\0'..='\u{1f}' if is_obeyed(ch) => out.extend(picture(ch)),
             '\u{7f}' => out.push('␡'),
-            _ if is_obeyed(letter) => out.extend(letter.escape_unicode()),
-            _ => out.push(letter),
+            _ if is_obeyed(ch) => out.extend(ch.escape_unicode()),
+            _ => out.push(ch),
         }
     }
 
@@ -41,18 +41,18 @@ pub fn shown_on_one_line(text: &str) -> Cow<'_, str> {
 
 /// Returns the symbol for an ASCII control character. Unicode's Control Pictures block starts at
 /// U+2400 and has them in ASCII order.
-fn picture(letter: char) -> Option<char> {
-    char::from_u32(0x2400 + u32::from(letter))
+fn picture(ch: char) -> Option<char> {
+    char::from_u32(0x2400 + u32::from(ch))
 }
 
 /// Returns whether a terminal interprets this character instead of printing it.
-fn is_obeyed(letter: char) -> bool {
+fn is_obeyed(ch: char) -> bool {
     // Unicode's directional marks, embeddings, overrides and isolates reorder the text around them.
-    let turns = matches!(
-        letter,
+    let is_bidi_control = matches!(
+        ch,
         '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}'
     );
-    turns || letter.is_control() && letter != '\n' && letter != '\t'
+    is_bidi_control || ch.is_control() && ch != '\n' && ch != '\t'
 }
 
 #[cfg(test)]

@@ -52,24 +52,34 @@ pub fn remedy<'a>(word: &str, known: impl IntoIterator<Item = &'a str> + Clone) 
 /// Like [`unknown_name_help`], for actors. `known` pairs the name that scenes use for each actor
 /// with its display name, which authors may type by mistake.
 pub fn named(word: &str, known: &[(String, String)]) -> Help {
-    let is_alike = |one: &str| one.to_lowercase() == word.to_lowercase();
-    if let Some((written, shown)) = known.iter().find(|(_, shown)| is_alike(shown)) {
-        let text = format!("here, {shown} is called `{written}`");
-        return Help::from(text).instead(word, written);
+    let matches_word = |one: &str| one.to_lowercase() == word.to_lowercase();
+    if let Some((name, display_name)) = known
+        .iter()
+        .find(|(_, display_name)| matches_word(display_name))
+    {
+        let text = format!("here, {display_name} is called `{name}`");
+        return Help::from(text).instead(word, name);
     }
 
-    let help = remedy(word, known.iter().map(|(written, _)| written.as_str()));
-    let has_names = known.iter().any(|(written, shown)| written != shown);
-    if !has_names || help.instead.as_ref().is_some_and(|it| it.meant.is_some()) {
+    let help = remedy(word, known.iter().map(|(name, _)| name.as_str()));
+    let has_display_names = known
+        .iter()
+        .any(|(name, display_name)| name != display_name);
+    if !has_display_names
+        || help
+            .instead
+            .as_ref()
+            .is_some_and(|suggestion| suggestion.meant.is_some())
+    {
         return help;
     }
-    let one = |(written, shown): &(String, String)| match written == shown {
-        true => format!("`{written}`"),
-        false => format!("`{written}` ({shown})"),
+    let one = |(name, display_name): &(String, String)| match name == display_name {
+        true => format!("`{name}`"),
+        false => format!("`{name}` ({display_name})"),
     };
-    let all: Vec<String> = known.iter().map(one).collect();
+    let entries: Vec<String> = known.iter().map(one).collect();
     Help {
-        text: format!("available: {}", all.join(", ")),
+        text: format!("available: {}", entries.join(", ")),
         ..help
     }
 }

@@ -70,9 +70,9 @@ fn drop_from(block: &mut Vec<Statement>, is_dropped: &dyn Fn(Option<LabelId>) ->
 
     for statement in block {
         match &mut statement.does {
-            Instruction::If(_, then, other) => {
+            Instruction::If(_, then, otherwise) => {
                 drop_from(then, is_dropped);
-                drop_from(other, is_dropped);
+                drop_from(otherwise, is_dropped);
             }
             Instruction::For(.., block) => drop_from(block, is_dropped),
             _ => {}
@@ -82,21 +82,21 @@ fn drop_from(block: &mut Vec<Statement>, is_dropped: &dyn Fn(Option<LabelId>) ->
 
 /// Returns the program in which only the claims that `keep` accepts are checked. All claims keep
 /// their IDs.
-pub fn with_claims(program: &Program, stay: impl Fn(ClaimId, &Claim) -> bool) -> Program {
-    let mut less = program.clone();
+pub fn with_claims(program: &Program, keep: impl Fn(ClaimId, &Claim) -> bool) -> Program {
+    let mut reduced = program.clone();
     for (id, claim) in program.numbered_claims() {
-        if stay(id, claim) {
+        if keep(id, claim) {
             continue;
         }
         // Searches ignore a judge, so this disables the claim without shifting the IDs of the
         // others.
-        less.claims[id.0].register = None;
-        less.claims[id.0].kind = ClaimKind::Judge {
+        reduced.claims[id.0].register = None;
+        reduced.claims[id.0].kind = ClaimKind::Judge {
             yes: String::new(),
             no: String::new(),
         };
     }
-    less
+    reduced
 }
 
 /// Returns the program as searches see it: without sentences, labels, texts in the picture and
@@ -139,7 +139,7 @@ fn silence(block: &mut Vec<Statement>) {
         statement.label = None;
 
         match &mut statement.does {
-            Instruction::If(_, then, other) => [then, other].into_iter().for_each(silence),
+            Instruction::If(_, then, otherwise) => [then, otherwise].into_iter().for_each(silence),
             Instruction::For(.., block) => silence(block),
             Instruction::Send(.., texts) => texts.clear(),
             Instruction::Say(parts) => {
@@ -152,6 +152,6 @@ fn silence(block: &mut Vec<Statement>) {
         }
     }
 
-    let is_silent = |it: &Instruction| matches!(it, Instruction::Say(parts) if parts.is_empty());
+    let is_silent = |instruction: &Instruction| matches!(instruction, Instruction::Say(parts) if parts.is_empty());
     block.retain(|statement| !is_silent(&statement.does));
 }

@@ -82,8 +82,8 @@ impl Cluster {
     /// Returns the actor of a role with this number, from 1.
     pub fn actor(&self, role: RoleId, number: i32) -> Option<ActorId> {
         let role = usize::from(role.0);
-        let nth = u8::try_from(number).ok()?.checked_sub(1)?;
-        let actor = self.bounds[role].checked_add(nth)?;
+        let offset = u8::try_from(number).ok()?.checked_sub(1)?;
+        let actor = self.bounds[role].checked_add(offset)?;
         (actor < self.bounds[role + 1]).then_some(ActorId(actor))
     }
 

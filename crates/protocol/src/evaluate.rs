@@ -83,8 +83,11 @@ pub struct Choice {
 
 impl Choice {
     /// Creates the choice of an action that has no parameter.
-    pub const fn only(rule: usize) -> Choice {
-        Choice { rule, nth: 0 }
+    pub const fn only(rule_index: usize) -> Choice {
+        Choice {
+            rule: rule_index,
+            nth: 0,
+        }
     }
 }
 
@@ -153,10 +156,10 @@ pub fn first(
     program: &Program,
     cluster: &Cluster,
     actor: ActorId,
-    kept: Option<&[Value]>,
+    before_crash: Option<&[Value]>,
 ) -> Computed<Registers> {
     let role = &program.roles[cluster.role(actor)];
-    let acting = Acting {
+    let evaluator = Acting {
         program,
         cluster,
         actor,
@@ -166,19 +169,19 @@ pub fn first(
         is_seen: false,
     };
 
-    let mut all = Vec::with_capacity(role.registers.len());
-    for (nth, register) in role.registers.iter().enumerate() {
-        if let Some(kept) = kept.filter(|_| register.durable) {
-            all.push(kept[nth].clone());
+    let mut values = Vec::with_capacity(role.registers.len());
+    for (index, register) in role.registers.iter().enumerate() {
+        if let Some(before_crash) = before_crash.filter(|_| register.durable) {
+            values.push(before_crash[index].clone());
             continue;
         }
 
-        let first = acting.frame(&[]).value(&register.first);
+        let first = evaluator.frame(&[]).value(&register.first);
         let range = role.rules.first().map_or(0..0, |rule| rule.range.clone());
-        all.push(first.map_err(RuntimeError::at(&range))?);
+        values.push(first.map_err(RuntimeError::at(&range))?);
     }
 
-    Ok(all)
+    Ok(values)
 }
 
 impl<'a> Acting<'a> {
@@ -207,27 +210,32 @@ impl<'a> Acting<'a> {
     /// Returns the actions whose guards hold, each with every parameter for which they do. The
     /// choice of an initial value is not among them.
     pub fn enabled(&self) -> Computed<Vec<Choice>> {
-        let mut all = Vec::new();
-        for (rule, it) in self.rules().iter().enumerate() {
-            let can_look = !it.looks || self.others.is_some();
-            if !can_look || !matches!(it.trigger, Trigger::Action { begins: None, .. }) {
+        let mut enabled_so_far = Vec::new();
+        for (rule, action) in self.rules().iter().enumerate() {
+            let can_look = !action.looks || self.others.is_some();
+            if !can_look || !matches!(action.trigger, Trigger::Action { begins: None, .. }) {
                 continue;
             }
 
-            let Some(choices) = it.choices() else {
-                if self.holds(it, &[])? {
-                    all.push(Choice::only(rule));
+            let Some(choices) = action.choices() else {
+                if self.holds(action, &[])? {
+                    enabled_so_far.push(Choice::only(rule));
                 }
                 continue;
             };
 
-            for (nth, parameter) in self.chosen_from(it, choices)?.into_iter().enumerate() {
-                if self.holds(it, &[parameter])? {
-                    all.push(Choice { rule, nth });
+            for (parameter_index, parameter) in
+                self.chosen_from(action, choices)?.into_iter().enumerate()
+            {
+                if self.holds(action, &[parameter])? {
+                    enabled_so_far.push(Choice {
+                        rule,
+                        nth: parameter_index,
+                    });
                 }
             }
         }
-        Ok(all)
+        Ok(enabled_so_far)
     }
 
     /// Returns the possible initial locals of an action: one list for each value of its parameter.
@@ -238,22 +246,31 @@ impl<'a> Acting<'a> {
             return Ok(vec![Vec::new()]);
         };
 
-        let all = self.chosen_from(rule, choices)?;
-        Ok(all.into_iter().map(|one| vec![one]).collect())
+        let values = self.chosen_from(rule, choices)?;
+        Ok(values.into_iter().map(|value| vec![value]).collect())
     }
 
     /// Evaluates the set or list from which the parameter of an action is chosen.
     fn chosen_from(&self, rule: &Rule, choices: &Expr) -> Computed<Vec<Value>> {
-        let all = self.frame(&[]).value(choices);
-        all.and_then(|all| members_of(&all))
+        let domain = self.frame(&[]).value(choices);
+        domain
+            .and_then(|domain| members_of(&domain))
             .map_err(RuntimeError::at(&rule.range))
     }
 
     /// Runs an action. The caller has checked that it is enabled.
-    pub fn act(&self, Choice { rule, nth }: Choice) -> Computed<Effect> {
+    pub fn act(
+        &self,
+        Choice {
+            rule,
+            nth: parameter_index,
+        }: Choice,
+    ) -> Computed<Effect> {
         let action = &self.rules()[rule];
         let all = action.choices().map(|all| self.chosen_from(action, all));
-        let chosen = all.transpose()?.map(|mut all| all.swap_remove(nth));
+        let chosen = all
+            .transpose()?
+            .map(|mut all| all.swap_remove(parameter_index));
 
         let effect = self.run(rule, chosen.as_slice())?;
         Ok(Effect { chosen, ..effect })
@@ -266,21 +283,27 @@ impl<'a> Acting<'a> {
     fn first_that_fits(
         &self,
         locals: &[Value],
-        is_for: impl Fn(&Rule) -> bool,
+        is_triggered: impl Fn(&Rule) -> bool,
     ) -> Computed<Option<Effect>> {
-        for (nth, rule) in self.rules().iter().enumerate() {
-            if is_for(rule) && self.holds(rule, locals)? {
-                return self.run(nth, locals).map(Some);
+        for (index, rule) in self.rules().iter().enumerate() {
+            if is_triggered(rule) && self.holds(rule, locals)? {
+                return self.run(index, locals).map(Some);
             }
         }
         Ok(None)
     }
 
     /// Returns the first guard of an action that does not hold.
-    pub fn refused_by(&self, Choice { rule, nth }: Choice) -> Computed<Option<&'a Guard>> {
+    pub fn refused_by(
+        &self,
+        Choice {
+            rule,
+            nth: parameter_index,
+        }: Choice,
+    ) -> Computed<Option<&'a Guard>> {
         failing(
             &self.rules()[rule],
-            &mut self.frame(&self.parameters(rule)?[nth]),
+            &mut self.frame(&self.parameters(rule)?[parameter_index]),
         )
     }
 
@@ -288,9 +311,9 @@ impl<'a> Acting<'a> {
         Ok(failing(rule, &mut self.frame(locals))?.is_none())
     }
 
-    fn run(&self, nth: usize, locals: &[Value]) -> Computed<Effect> {
+    fn run(&self, rule_index: usize, locals: &[Value]) -> Computed<Effect> {
         let mut effect = Effect {
-            rule: nth,
+            rule: rule_index,
             chosen: None,
             registers: self.registers.to_vec(),
             sends: Vec::new(),
@@ -298,32 +321,36 @@ impl<'a> Acting<'a> {
             said: String::new(),
         };
 
-        self.block(&self.rules()[nth].body, locals, &mut effect)?;
+        self.block(&self.rules()[rule_index].body, locals, &mut effect)?;
         Ok(effect)
     }
 
     fn block(&self, block: &[Statement], locals: &[Value], effect: &mut Effect) -> Computed<()> {
         for statement in block {
-            let fault = RuntimeError::at(&statement.range);
-            let acting = self.after(effect);
+            let to_error = RuntimeError::at(&statement.range);
+            let evaluator = self.after(effect);
 
             match &statement.does {
-                Instruction::If(condition, then, other) => {
-                    let holds = acting.frame(locals).truth(condition).map_err(fault)?;
-                    self.block(if holds { then } else { other }, locals, effect)?;
+                Instruction::If(condition, then, otherwise) => {
+                    let holds = evaluator.frame(locals).truth(condition).map_err(to_error)?;
+                    self.block(if holds { then } else { otherwise }, locals, effect)?;
                 }
-                Instruction::For(local, _, all, block) => {
-                    let all = acting.frame(locals).value(all);
-                    let all = all.and_then(|all| members_of(&all)).map_err(fault)?;
+                Instruction::For(local, _, domain, block) => {
+                    let domain = evaluator.frame(locals).value(domain);
+                    let domain = domain
+                        .and_then(|domain| members_of(&domain))
+                        .map_err(to_error)?;
 
-                    for member in all {
+                    for member in domain {
                         let mut inner = locals[..usize::from(*local)].to_vec();
                         inner.push(member);
                         self.block(block, &inner, effect)?;
                     }
                 }
 
-                _ => self.step(&statement.does, locals, effect).map_err(fault)?,
+                _ => self
+                    .step(&statement.does, locals, effect)
+                    .map_err(to_error)?,
             }
         }
 
@@ -344,13 +371,13 @@ impl<'a> Acting<'a> {
     /// Runs a statement that contains no block.
     fn step(
         &self,
-        does: &Instruction,
+        instruction: &Instruction,
         locals: &[Value],
         effect: &mut Effect,
     ) -> Result<(), String> {
         let mut frame = self.after(effect).frame(locals);
 
-        match does {
+        match instruction {
             Instruction::Set(register, value) => {
                 let value = frame.value(value)?;
                 effect.registers[*register] = value;
@@ -363,17 +390,17 @@ impl<'a> Acting<'a> {
                     carries: carries.collect::<Result<_, _>>()?,
                 };
 
-                let whom = match frame.value(to)? {
+                let receivers = match frame.value(to)? {
                     Value::Actor(actor) => 1 << actor.0,
                     Value::Set(set) => set,
                     _ => return Err("there is nobody to send it to".to_string()),
                 };
 
-                let shown = self.shown_as(texts, &mut frame);
-                effect.sends.extend(members(whom).map(|to| Sent {
+                let label = self.shown_as(texts, &mut frame);
+                effect.sends.extend(members(receivers).map(|to| Sent {
                     message: message.clone(),
                     to,
-                    shown: shown.clone(),
+                    shown: label.clone(),
                 }));
                 if effect.sends.len() > SENDS_MAX {
                     return Err(format!("more than {SENDS_MAX} messages at once"));

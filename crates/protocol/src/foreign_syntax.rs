@@ -45,7 +45,7 @@ const SIGNS: [(&str, &str, &str); 22] = [
 
 /// Finds a foreign symbol at the beginning of `rest`, the rest of a line. `name` is the name before
 /// it, for examples, and `starts_line` says whether nothing precedes it on its line.
-pub fn sign<'a>(rest: &'a str, name: &str, is_first: bool) -> Option<Foreign<'a>> {
+pub fn sign<'a>(rest: &'a str, name: &str, starts_line: bool) -> Option<Foreign<'a>> {
     // Most tokens are names and numbers.
     if rest.starts_with(|first: char| first.is_ascii_alphanumeric()) {
         return None;
@@ -62,13 +62,14 @@ pub fn sign<'a>(rest: &'a str, name: &str, is_first: bool) -> Option<Foreign<'a>
         Some(Foreign { sign, length, help })
     };
 
-    if let Some((sign, ours, help)) = SIGNS.iter().find(|(sign, ..)| rest.starts_with(sign)) {
+    if let Some((sign, replacement, help)) = SIGNS.iter().find(|(sign, ..)| rest.starts_with(sign))
+    {
         let help = if help.is_empty() {
-            format!("write `{ours}`")
+            format!("write `{replacement}`")
         } else {
             help.to_string()
         };
-        return foreign(sign.len(), Help::from(help).instead(sign, *ours));
+        return foreign(sign.len(), Help::from(help).instead(sign, *replacement));
     }
 
     for (sign, operator) in [("+=", "+"), ("-=", "-"), ("*=", "*"), ("/=", "/")] {
@@ -92,7 +93,7 @@ pub fn sign<'a>(rest: &'a str, name: &str, is_first: bool) -> Option<Foreign<'a>
     }
 
     let opens = rest.starts_with('{') && ends_line(1);
-    let closes = rest.starts_with('}') && is_first;
+    let closes = rest.starts_with('}') && starts_line;
     if opens || closes {
         // Both braces get the same text, so that they are reported as one error.
         return Some(Foreign {
@@ -115,7 +116,7 @@ fn is_empty(rest: &str) -> bool {
 }
 
 /// Returns help for a line that begins with a keyword of another language, followed by `next_name`.
-pub fn beginning(word: &str, next: Option<&str>) -> Option<String> {
+pub fn beginning(word: &str, next_name: Option<&str>) -> Option<String> {
     let help = match word {
         "elif" | "elsif" | "elseif" => "write `else if …`",
         "for" | "foreach" => "write `for x in servers`, with the body indented below it",
@@ -124,7 +125,7 @@ pub fn beginning(word: &str, next: Option<&str>) -> Option<String> {
              over a set, a list or numbers"
         }
         "let" | "var" | "const" | "int" | "bool" => {
-            let name = next.unwrap_or("x");
+            let name = next_name.unwrap_or("x");
             return Some(format!(
                 "write `{name} = …`; registers are declared below their role, and constants at \
                  the top level: `limit {name} = 3`"
@@ -167,19 +168,20 @@ pub fn milliseconds(unit: &str) -> Option<i32> {
 }
 
 /// Converts a name from the style of other languages: `myPhase` becomes `my_phase`.
-pub fn name(written: &str) -> String {
-    let letters: Vec<char> = written.trim_start_matches('_').chars().collect();
+pub fn name(identifier: &str) -> String {
+    let letters: Vec<char> = identifier.trim_start_matches('_').chars().collect();
     let mut name = String::new();
 
     // A capital begins a word, unless it stands within several: `HTTPPort` is `http_port`.
-    for (nth, letter) in letters.iter().enumerate() {
-        let after = nth.checked_sub(1).map(|before| letters[before]);
-        let begins = letter.is_ascii_uppercase()
-            && (after.is_some_and(|after| after.is_ascii_lowercase() || after.is_ascii_digit())
-                || after.is_some_and(|after| after.is_ascii_uppercase())
-                    && letters.get(nth + 1).is_some_and(char::is_ascii_lowercase));
+    for (index, letter) in letters.iter().enumerate() {
+        let previous = index.checked_sub(1).map(|before| letters[before]);
+        let begins_word = letter.is_ascii_uppercase()
+            && (previous.is_some_and(|previous| {
+                previous.is_ascii_lowercase() || previous.is_ascii_digit()
+            }) || previous.is_some_and(|previous| previous.is_ascii_uppercase())
+                && letters.get(index + 1).is_some_and(char::is_ascii_lowercase));
 
-        if begins {
+        if begins_word {
             name.push('_');
         }
         name.push(letter.to_ascii_lowercase());

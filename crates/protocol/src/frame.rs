@@ -64,16 +64,16 @@ impl<'a> Frame<'a> {
     }
 
     /// Sets the local at this index, and drops those after it.
-    pub fn bind(&mut self, at: usize, value: Value) {
-        self.forget(at);
+    pub fn bind(&mut self, index: usize, value: Value) {
+        self.forget(index);
         self.locals.to_mut().push(value);
     }
 
     /// Drops the locals from this index on.
-    pub fn forget(&mut self, from: usize) {
+    pub fn forget(&mut self, len: usize) {
         match &mut self.locals {
-            Cow::Borrowed(all) => *all = &all[..from.min(all.len())],
-            Cow::Owned(all) => all.truncate(from),
+            Cow::Borrowed(locals) => *locals = &locals[..len.min(locals.len())],
+            Cow::Owned(locals) => locals.truncate(len),
         }
     }
 
@@ -81,11 +81,11 @@ impl<'a> Frame<'a> {
     pub fn value(&mut self, expr: &Expr) -> Result<Value, String> {
         Ok(match expr {
             Expr::Value(value) => value.clone(),
-            Expr::Register(at) => self.registers[*at].clone(),
-            Expr::Local(at) => self.locals[usize::from(*at)].clone(),
+            Expr::Register(index) => self.registers[*index].clone(),
+            Expr::Local(index) => self.locals[usize::from(*index)].clone(),
             Expr::Me => Value::Actor(self.me.expect("a claim has no `self`")),
             Expr::Everyone(role) => Value::Set(self.cluster.set(*role)),
-            Expr::Limit(at) => Value::Number(self.cluster.limits[usize::from(*at)]),
+            Expr::Limit(index) => Value::Number(self.cluster.limits[usize::from(*index)]),
 
             // Functions of one value and of two.
             Expr::Function(function, inner) => {
@@ -118,10 +118,10 @@ impl<'a> Frame<'a> {
                 }
             }
             Expr::Table(role, value) => self.table(*role, value)?,
-            Expr::Put(whole, at, value) => {
-                let whole = self.value(whole)?;
-                let at = self.value(at)?;
-                put(whole, &at, self.value(value)?)?
+            Expr::Put(container, index, value) => {
+                let container = self.value(container)?;
+                let index = self.value(index)?;
+                put(container, &index, self.value(value)?)?
             }
 
             // Actors, numbers and conditions.
@@ -170,34 +170,38 @@ impl<'a> Frame<'a> {
             return Err("`none` is not a set".to_string());
         };
 
-        let role = members(receivers).next().map(|it| self.cluster.role(it));
-        let all: Vec<ActorId> = match role {
+        let role = members(receivers)
+            .next()
+            .map(|receiver_id| self.cluster.role(receiver_id));
+        let role_actors: Vec<ActorId> = match role {
             Some(role) => self.cluster.of(role).collect(),
             None => Vec::new(),
         };
-        let first = all.first().copied().unwrap_or(ActorId(0));
+        let first = role_actors.first().copied().unwrap_or(ActorId(0));
 
-        let mut ways = vec![vec![Value::None; all.len()]];
+        let mut assignments = vec![vec![Value::None; role_actors.len()]];
         for receiver in members(receivers) {
-            if ways.len() * values.len() > WAYS_MAX {
+            if assignments.len() * values.len() > WAYS_MAX {
                 return Err(format!(
                     "there are more than {WAYS_MAX} ways to tell each something"
                 ));
             }
 
-            let mut more = Vec::new();
-            for way in &ways {
+            let mut extended = Vec::new();
+            for assignment in &assignments {
                 for value in &values {
-                    let mut way = way.clone();
-                    way[usize::from(receiver.0 - first.0)] = value.clone();
-                    more.push(way);
+                    let mut assignment = assignment.clone();
+                    assignment[usize::from(receiver.0 - first.0)] = value.clone();
+                    extended.push(assignment);
                 }
             }
 
-            ways = more;
+            assignments = extended;
         }
 
-        let tables = ways.into_iter().map(|way| Value::Table(first, way));
+        let tables = assignments
+            .into_iter()
+            .map(|assignment| Value::Table(first, assignment));
         Ok(Value::List(tables.collect()))
     }
 
@@ -205,9 +209,11 @@ impl<'a> Frame<'a> {
     #[inline]
     fn seen(&mut self, expr: &Expr) -> Result<Cow<'a, Value>, String> {
         let register = match expr {
-            Expr::Register(at) => &self.registers[*at],
+            Expr::Register(index) => &self.registers[*index],
             Expr::RegisterOf(actor, role, register) => self.register_of(actor, *role, *register)?,
-            Expr::Local(at) if let Cow::Borrowed(all) = self.locals => &all[usize::from(*at)],
+            Expr::Local(index) if let Cow::Borrowed(locals) = self.locals => {
+                &locals[usize::from(*index)]
+            }
             // These are the most common of the rest, and going through `value` is slower.
             Expr::Value(value) => return Ok(Cow::Owned(value.clone())),
             Expr::Binary(operator, a, b) => return self.binary(*operator, a, b).map(Cow::Owned),
@@ -247,11 +253,11 @@ impl<'a> Frame<'a> {
         register: RegisterId,
     ) -> Result<&'a Value, String> {
         let actor = self.actor(actor)?;
-        let own = self.cluster.role(actor);
-        if own != role {
+        let actual_role = self.cluster.role(actor);
+        if actual_role != role {
             let register = &self.program.roles[role].registers[register].name;
-            let own = with_article(&self.program.roles[own].name);
-            return Err(format!("{own} has no register `{register}`"));
+            let actual_role = with_article(&self.program.roles[actual_role].name);
+            return Err(format!("{actual_role} has no register `{register}`"));
         }
 
         let registers = match self.others {
@@ -353,29 +359,29 @@ impl<'a> Frame<'a> {
     fn one_of(
         &mut self,
         is_last: bool,
-        first: u8,
+        local: u8,
         domain: &Value,
         body: &Expr,
     ) -> Result<Value, String> {
         let mut chosen: Option<(i32, Value)> = None;
 
         for member in members_of(domain)? {
-            self.bind(usize::from(first), member.clone());
+            self.bind(usize::from(local), member.clone());
             let number = self.number(body)?;
 
             // A tie goes to the earlier member for `first`, and to the later one for `last`.
-            let is_next = match &chosen {
+            let is_better = match &chosen {
                 None => true,
                 Some((best, _)) if is_last => number >= *best,
                 Some((best, _)) => number < *best,
             };
 
-            if is_next {
+            if is_better {
                 chosen = Some((number, member));
             }
         }
 
-        self.forget(usize::from(first));
+        self.forget(usize::from(local));
         Ok(chosen.map_or(Value::None, |(_, member)| member))
     }
 
@@ -404,8 +410,8 @@ impl<'a> Frame<'a> {
         // The sum is wider than a number of the language, so that an overflow does not depend on
         // the order of the members either.
         let mut sum = 0i64;
-        let mut those = 0;
-        let mut fault = None;
+        let mut filtered = 0;
+        let mut first_error = None;
 
         for member in members_of(domain)? {
             self.bind(usize::from(first), member.clone());
@@ -413,13 +419,13 @@ impl<'a> Frame<'a> {
             // The result must not depend on the order of the members: an error for one member
             // counts only if no other member decides the result.
             match (each, self.each(each, locals.clone(), domain, body)) {
-                (_, Err(message)) => fault = fault.or(Some(message)),
-                (Each::Count | Each::Sum, Ok(Value::Number(more))) => sum += i64::from(more),
+                (_, Err(message)) => first_error = first_error.or(Some(message)),
+                (Each::Count | Each::Sum, Ok(Value::Number(addend))) => sum += i64::from(addend),
                 (Each::All, Ok(Value::Truth(false))) => return Ok(Value::Truth(false)),
                 (Each::Some, Ok(Value::Truth(true))) => return Ok(Value::Truth(true)),
                 (Each::Filter, Ok(Value::Truth(true))) => {
                     if let Value::Actor(actor) = member {
-                        those |= 1 << actor.0;
+                        filtered |= 1 << actor.0;
                     }
                 }
                 _ => {}
@@ -427,7 +433,7 @@ impl<'a> Frame<'a> {
         }
 
         self.forget(usize::from(first));
-        if let Some(message) = fault {
+        if let Some(message) = first_error {
             return Err(message);
         }
 
@@ -435,15 +441,15 @@ impl<'a> Frame<'a> {
             Each::Count | Each::Sum => Value::Number(i32::try_from(sum).map_err(|_| TOO_LARGE)?),
             Each::All => Value::Truth(true),
             Each::Some => Value::Truth(false),
-            Each::Filter => Value::Set(those),
+            Each::Filter => Value::Set(filtered),
             Each::First | Each::Last => unreachable!("`one_of` finds one member"),
         })
     }
 }
 
 /// Returns the members of a set or a list, in order.
-pub fn members_of(whole: &Value) -> Result<Vec<Value>, String> {
-    match whole {
+pub fn members_of(collection: &Value) -> Result<Vec<Value>, String> {
+    match collection {
         Value::Set(set) => Ok(members(*set).map(Value::Actor).collect()),
         Value::List(list) => Ok(list.clone()),
         _ => Err("`none` is not a set".to_string()),
@@ -462,13 +468,15 @@ fn of_two(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, Strin
         }
 
         // Lists are indexed from 1, and a missing entry is `none`.
-        (F::Item, Value::List(list), Value::Number(at)) => {
-            let at = usize::try_from(*at).ok().and_then(|at| at.checked_sub(1));
-            let item = at.and_then(|at| list.get(at).cloned());
+        (F::Item, Value::List(list), Value::Number(index)) => {
+            let index = usize::try_from(*index)
+                .ok()
+                .and_then(|index| index.checked_sub(1));
+            let item = index.and_then(|index| list.get(index).cloned());
             item.unwrap_or(Value::None)
         }
         (F::Item, Value::Table(first, table), Value::Actor(actor)) => place_of(*first, *actor)
-            .and_then(|at| table.get(at))
+            .and_then(|index| table.get(index))
             .cloned()
             .unwrap_or(Value::None),
 
@@ -476,28 +484,28 @@ fn of_two(function: BinaryFunction, a: &Value, b: &Value) -> Result<Value, Strin
 
         // Sets.
         (F::Except, Value::Set(set), Value::Actor(actor)) => Value::Set(set & !(1 << actor.0)),
-        (F::Minus, Value::Set(set), Value::Set(less)) => Value::Set(set & !less),
+        (F::Minus, Value::Set(set), Value::Set(removed)) => Value::Set(set & !removed),
         (F::With, Value::Set(set), Value::Actor(actor)) => Value::Set(set | 1 << actor.0),
         (F::Union, Value::Set(set), Value::Set(more)) => Value::Set(set | more),
 
         // Lists: none of them may become too long.
         (F::Append, Value::List(list), value) => joined(list, std::slice::from_ref(value))?,
         (F::Join, Value::List(list), Value::List(more)) => joined(list, more)?,
-        (F::Cut, Value::List(list), Value::Number(left)) => {
-            let left = usize::try_from(*left).unwrap_or(0).min(list.len());
-            Value::List(list[..left].to_vec())
+        (F::Cut, Value::List(list), Value::Number(length)) => {
+            let length = usize::try_from(*length).unwrap_or(0).min(list.len());
+            Value::List(list[..length].to_vec())
         }
-        (F::From, Value::List(list), Value::Number(at)) => {
-            let before = usize::try_from(at.saturating_sub(1))
+        (F::From, Value::List(list), Value::Number(index)) => {
+            let before = usize::try_from(index.saturating_sub(1))
                 .unwrap_or(0)
                 .min(list.len());
             Value::List(list[before..].to_vec())
         }
-        (F::Range, Value::Number(least), Value::Number(most)) => {
-            if i64::from(*most) - i64::from(*least) >= LIST_MAX as i64 {
+        (F::Range, Value::Number(low), Value::Number(high)) => {
+            if i64::from(*high) - i64::from(*low) >= LIST_MAX as i64 {
                 return Err(too_long());
             }
-            Value::List((*least..=*most).map(Value::Number).collect())
+            Value::List((*low..=*high).map(Value::Number).collect())
         }
 
         // After type checking, only `none` is left. The functions are spelled out so that a new one
@@ -527,25 +535,25 @@ fn joined(list: &[Value], more: &[Value]) -> Result<Value, String> {
 }
 
 /// Replaces one entry of a list or a table. A list that is too short is padded with `none`.
-fn put(whole: Value, at: &Value, value: Value) -> Result<Value, String> {
-    match (whole, at) {
-        (Value::List(mut list), Value::Number(at)) => {
-            let at = usize::try_from(*at)
+fn put(container: Value, key: &Value, value: Value) -> Result<Value, String> {
+    match (container, key) {
+        (Value::List(mut list), Value::Number(key)) => {
+            let key = usize::try_from(*key)
                 .ok()
-                .and_then(|at| at.checked_sub(1))
+                .and_then(|key| key.checked_sub(1))
                 .ok_or("the first entry of a list is number 1")?;
-            if at >= LIST_MAX {
+            if key >= LIST_MAX {
                 return Err(too_long());
             }
 
-            list.resize(list.len().max(at + 1), Value::None);
-            list[at] = value;
+            list.resize(list.len().max(key + 1), Value::None);
+            list[key] = value;
             Ok(Value::List(list))
         }
 
         (Value::Table(first, mut table), Value::Actor(actor)) => {
-            let at = place_of(first, *actor).filter(|at| *at < table.len());
-            table[at.ok_or("this table has no entry for this actor")?] = value;
+            let key = place_of(first, *actor).filter(|key| *key < table.len());
+            table[key.ok_or("this table has no entry for this actor")?] = value;
             Ok(Value::Table(first, table))
         }
 

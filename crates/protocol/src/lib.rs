@@ -86,17 +86,17 @@ pub fn as_text(text: &str) -> String {
 }
 
 /// Returns the source with the content of each string literal replaced by the result of `replace`.
-pub fn with_texts(source: &Source, other: impl Fn(&str) -> String) -> Arc<Source> {
+pub fn with_texts(source: &Source, replace: impl Fn(&str) -> String) -> Arc<Source> {
     let mut text = String::new();
-    let mut at = 0;
+    let mut offset = 0;
 
-    for (range, written) in texts(source) {
-        text.push_str(&source.text[at..range.start]);
-        text.push_str(&other(&written));
-        at = range.end;
+    for (range, literal) in texts(source) {
+        text.push_str(&source.text[offset..range.start]);
+        text.push_str(&replace(&literal));
+        offset = range.end;
     }
 
-    text.push_str(&source.text[at..]);
+    text.push_str(&source.text[offset..]);
     Source::new(source.path.as_str(), text)
 }
 
@@ -117,8 +117,8 @@ pub fn conditions(
     // source as a goal.
     let mut text = format!("{}\n", program.source.text);
     let mut starts = Vec::new();
-    for (nth, (condition, _)) in conditions.iter().enumerate() {
-        text.push_str(&format!("goal {}{nth}\n    ", unused_name(program)));
+    for (index, (condition, _)) in conditions.iter().enumerate() {
+        text.push_str(&format!("goal {}{index}\n    ", unused_name(program)));
         starts.push(text.len());
         text.push_str(&condition.replace('\n', " "));
         text.push('\n');
@@ -130,43 +130,47 @@ pub fn conditions(
         program.source.text.len() + 1,
         (*program.tree).clone(),
     );
-    let mistakes = match tree.and_then(|tree| analysis::check(&source, &Arc::new(tree))) {
-        Ok(mut all) => return Ok(all.claims.split_off(all.claims.len() - conditions.len())),
-        Err(mistakes) => mistakes,
+    let errors = match tree.and_then(|tree| analysis::check(&source, &Arc::new(tree))) {
+        Ok(mut extended) => {
+            return Ok(extended
+                .claims
+                .split_off(extended.claims.len() - conditions.len()));
+        }
+        Err(errors) => errors,
     };
 
-    let mut own = Vec::new();
-    for mut mistake in mistakes {
-        let range = mistake.place.range.clone();
+    let mut condition_errors = Vec::new();
+    for mut error in errors {
+        let range = error.place.range.clone();
         if range.start < program.source.text.len() {
             continue;
         }
 
         // Move the span from the extended source back to the condition that it came from.
-        let nth = starts
+        let index = starts
             .iter()
             .rposition(|start| *start <= range.start)
             .unwrap_or(0);
-        let (text, place) = &conditions[nth];
+        let (text, span) = &conditions[index];
 
         // A single name may also be that of a claim.
-        if let Some(instead) = mistake.help.as_mut().and_then(|it| it.instead.as_mut())
-            && instead.of == text.trim()
+        if let Some(suggestion) = error.help.as_mut().and_then(|it| it.instead.as_mut())
+            && suggestion.of == text.trim()
         {
             let claims = program.claims.iter().map(|claim| claim.name.clone());
-            instead.known.extend(claims);
+            suggestion.known.extend(claims);
         }
 
         // An error in the `goal` line of the first condition lies before its start.
-        let [start, end] = [range.start, range.end].map(|it| it.saturating_sub(starts[nth]));
-        own.push(Diagnostic {
-            place: inside(text, place, start..end),
+        let [start, end] = [range.start, range.end].map(|it| it.saturating_sub(starts[index]));
+        condition_errors.push(Diagnostic {
+            place: inside(text, span, start..end),
             also: Vec::new(),
-            ..mistake
+            ..error
         });
     }
 
-    Err(own)
+    Err(condition_errors)
 }
 
 /// Returns a prefix that the name of no claim begins with.
@@ -182,13 +186,16 @@ fn unused_name(program: &Program) -> String {
 
 /// Returns the span of a part of a condition if its file contains the condition literally, and
 /// otherwise the span of the whole condition.
-fn inside(text: &str, place: &Place, part: Range<usize>) -> Place {
-    let written = &place.source.text[place.range.clone()];
-    match written.find(text).filter(|_| part.end <= text.len()) {
-        Some(at) => {
-            let start = place.range.start + at;
-            place.source.place(start + part.start..start + part.end)
+fn inside(condition: &str, span: &Place, part: Range<usize>) -> Place {
+    let source_text = &span.source.text[span.range.clone()];
+    match source_text
+        .find(condition)
+        .filter(|_| part.end <= condition.len())
+    {
+        Some(offset) => {
+            let start = span.range.start + offset;
+            span.source.place(start + part.start..start + part.end)
         }
-        None => place.clone(),
+        None => span.clone(),
     }
 }

@@ -13,23 +13,26 @@ pub fn matters(program: &Program, statement: &Statement) -> bool {
     let Instruction::For(member, _, domain, block) = &statement.does else {
         return false;
     };
-    let is_own = is_each_its_own(*member, block) && has_own_channel(program, *member, block);
-    !is_own && !domain.is_range()
+    let is_independent =
+        is_each_its_own(*member, block) && has_own_channel(program, *member, block);
+    !is_independent && !domain.is_range()
 }
 
 /// Returns whether no two iterations send on the same channel, or channels keep no order anyway.
-fn has_own_channel(program: &Program, member: u8, block: &[Statement]) -> bool {
-    let mut is_own = true;
-    visit::sends(block, &mut |_, _, to| is_own &= *to == Expr::Local(member));
+fn has_own_channel(program: &Program, loop_variable: u8, block: &[Statement]) -> bool {
+    let mut is_separate = true;
+    visit::sends(block, &mut |_, _, to| {
+        is_separate &= *to == Expr::Local(loop_variable)
+    });
 
-    is_own || !program.keeps_order()
+    is_separate || !program.keeps_order()
 }
 
 /// Returns whether each iteration only sends, changes its member's entry in a table, or adds to a
 /// set, and none reads what another has changed: then each does the same as if it were first.
 /// Everything else counts as dependent on the order, even if every iteration sets a register to the
 /// same value.
-pub fn is_each_its_own(member: u8, block: &[Statement]) -> bool {
+pub fn is_each_its_own(loop_variable: u8, block: &[Statement]) -> bool {
     let mut changed = Vec::new();
     visit::statements(block, &mut |statement| {
         if let Instruction::Set(register, _) = &statement.does {
@@ -37,22 +40,22 @@ pub fn is_each_its_own(member: u8, block: &[Statement]) -> bool {
         }
     });
 
-    let is_changed = |expr: &Expr| matches!(expr, Expr::Register(at) if changed.contains(at));
-    let is_unread = |expr: &Expr| !reads(expr, member, &is_changed);
+    let is_changed = |expr: &Expr| matches!(expr, Expr::Register(key) if changed.contains(key));
+    let is_unread = |expr: &Expr| !reads(expr, loop_variable, &is_changed);
 
-    let mut is_own = true;
+    let mut is_independent = true;
     visit::statements(block, &mut |statement| {
-        is_own &= match &statement.does {
-            Instruction::Set(register, Expr::Put(whole, at, value)) => {
-                **whole == Expr::Register(*register)
-                    && **at == Expr::Local(member)
+        is_independent &= match &statement.does {
+            Instruction::Set(register, Expr::Put(container, key, value)) => {
+                **container == Expr::Register(*register)
+                    && **key == Expr::Local(loop_variable)
                     && is_unread(value)
             }
 
             Instruction::Set(
                 register,
-                Expr::BinaryFunction(BinaryFunction::With, whole, value),
-            ) => **whole == Expr::Register(*register) && is_unread(value),
+                Expr::BinaryFunction(BinaryFunction::With, container, value),
+            ) => **container == Expr::Register(*register) && is_unread(value),
 
             Instruction::Send(..)
             | Instruction::If(..)
@@ -64,22 +67,22 @@ pub fn is_each_its_own(member: u8, block: &[Statement]) -> bool {
         };
     });
 
-    is_own
+    is_independent
 }
 
 /// Returns whether an expression reads something that `is_changed`, other than the current member's
 /// entry in a table.
-fn reads(expr: &Expr, member: u8, is_changed: &dyn Fn(&Expr) -> bool) -> bool {
+fn reads(expr: &Expr, loop_variable: u8, is_changed: &dyn Fn(&Expr) -> bool) -> bool {
     match expr {
-        Expr::BinaryFunction(BinaryFunction::Item, whole, at)
-            if is_changed(whole) && **at == Expr::Local(member) =>
+        Expr::BinaryFunction(BinaryFunction::Item, table, key)
+            if is_changed(table) && **key == Expr::Local(loop_variable) =>
         {
             false
         }
         _ if is_changed(expr) => true,
         _ => visit::inside(expr)
             .into_iter()
-            .any(|inner| reads(inner, member, is_changed)),
+            .any(|inner| reads(inner, loop_variable, is_changed)),
     }
 }
 

@@ -36,10 +36,10 @@ pub fn outline(reader: &Reader, start: usize) -> Vec<Node> {
 
     while let Some(line) = lines.next() {
         if line.indent > 0 {
-            let place = reader.place(line.node.range.clone());
+            let span = reader.place(line.node.range.clone());
             let message = "this line is indented, but it does not belong to any line above";
             let help = "start roles and claims without indentation";
-            reader.mistake(&place, message, help);
+            reader.mistake(&span, message, help);
         }
 
         let mut node = line.node;
@@ -57,28 +57,29 @@ fn under(
     depth: usize,
 ) -> Vec<Node> {
     let mut nodes: Vec<Node> = Vec::new();
-    let mut own = None;
+    let mut block_indent = None;
 
     while let Some(line) = lines.next_if(|line| line.indent > indent) {
-        let place = reader.place(line.node.range.clone());
-        let own = *own.get_or_insert(line.indent);
+        let span = reader.place(line.node.range.clone());
+        let block_indent = *block_indent.get_or_insert(line.indent);
 
         if depth > DEPTH_MAX {
             let message = format!("more than {DEPTH_MAX} levels of indentation");
             let help = "split it into two rules, each with its own guards";
-            reader.mistake(&place, message, help);
+            reader.mistake(&span, message, help);
             while lines.next_if(|line| line.indent > indent).is_some() {}
             return nodes;
         }
 
-        if line.indent != own {
+        if line.indent != block_indent {
             let message = "the indentation does not match the lines around it";
-            let help = format!("indent it by {own} spaces, like the first line of this block");
-            reader.mistake(&place, message, help);
+            let help =
+                format!("indent it by {block_indent} spaces, like the first line of this block");
+            reader.mistake(&span, message, help);
         }
 
         let mut node = line.node;
-        node.children = under(reader, lines, line.indent.max(own), depth + 1);
+        node.children = under(reader, lines, line.indent.max(block_indent), depth + 1);
         nodes.push(node);
     }
 
@@ -88,48 +89,48 @@ fn under(
 /// Tokenizes the lines. Returns none if some are indented with tabs and others with spaces: then
 /// the outline is unclear until the tabs, which are reported, are gone.
 fn lines(reader: &Reader, mut start: usize) -> Vec<Line> {
-    let mut all = Vec::new();
+    let mut parsed = Vec::new();
     let mut tabs = Vec::new();
-    let mut mistaken = Vec::new();
+    let mut invalid = Vec::new();
 
-    for (nth, text) in reader.source.text[start..]
+    for (index, text) in reader.source.text[start..]
         .split_inclusive('\n')
         .enumerate()
     {
         let line = start..start + text.trim_end().len();
         start += text.len();
 
-        if nth >= LINES_MAX {
+        if index >= LINES_MAX {
             let message = format!("more than {LINES_MAX} lines");
             reader.mistake(&reader.place(line), message, "shorten it");
             break;
         }
 
-        let written = &reader.source.text[line.clone()];
-        if written.len() > LINE_MAX {
-            let message = format!("this line has {} bytes", written.len());
+        let content = &reader.source.text[line.clone()];
+        if content.len() > LINE_MAX {
+            let message = format!("this line has {} bytes", content.len());
             let help = format!("the maximum is {LINE_MAX}; split it into several lines");
             reader.mistake(&reader.place(line), message, help);
             continue;
         }
 
-        let before = &written[..written.len() - written.trim_start_matches([' ', '\t']).len()];
-        let lexemes = tokens(&reader.source, line.start + before.len()..line.end);
-        let is_mistaken = |lexeme: &&Lexeme| matches!(lexeme.token, Token::Mistaken(_));
-        mistaken.extend(lexemes.iter().filter(is_mistaken).cloned());
+        let indentation = &content[..content.len() - content.trim_start_matches([' ', '\t']).len()];
+        let lexemes = tokens(&reader.source, line.start + indentation.len()..line.end);
+        let is_invalid = |lexeme: &&Lexeme| matches!(lexeme.token, Token::Mistaken(_));
+        invalid.extend(lexemes.iter().filter(is_invalid).cloned());
 
         // A line with only a bracket or a comment from another language does not count as a line.
-        if lexemes.iter().all(|lexeme| is_mistaken(&lexeme)) {
+        if lexemes.iter().all(|lexeme| is_invalid(&lexeme)) {
             continue;
         }
 
         if let (Some(first), Some(last)) = (lexemes.first(), lexemes.last()) {
-            if before.contains('\t') {
-                tabs.push(line.start..line.start + before.len());
+            if indentation.contains('\t') {
+                tabs.push(line.start..line.start + indentation.len());
             }
 
-            all.push(Line {
-                indent: width(before),
+            parsed.push(Line {
+                indent: width(indentation),
                 node: Node {
                     range: first.range.start..last.range.end,
                     lexemes,
@@ -139,14 +140,14 @@ fn lines(reader: &Reader, mut start: usize) -> Vec<Line> {
         }
     }
 
-    tell(reader, &mistaken);
+    tell(reader, &invalid);
     tell_tabs(reader, &tabs);
 
-    let indented = all.iter().filter(|line| line.indent > 0).count();
+    let indented = parsed.iter().filter(|line| line.indent > 0).count();
     if !tabs.is_empty() && indented > tabs.len() {
         Vec::new()
     } else {
-        all
+        parsed
     }
 }
 
@@ -159,15 +160,15 @@ fn tell_tabs(reader: &Reader, tabs: &[Range<usize>]) {
         more => format!("and {more} more in this file"),
     };
 
-    let place = reader.place(first.clone());
-    let mistake = Diagnostic::mistake(place, "this line is indented with a tab");
-    reader.report(mistake.label(label).help("use four spaces per level"));
+    let span = reader.place(first.clone());
+    let error = Diagnostic::mistake(span, "this line is indented with a tab");
+    reader.report(error.label(label).help("use four spaces per level"));
 }
 
 /// Returns the width of an indentation in spaces. A tab is an error, but it advances to the next
 /// multiple of four, as in an editor, so that the lines around it can still be parsed.
-fn width(before: &str) -> usize {
-    before.chars().fold(0, |width, letter| {
+fn width(indentation: &str) -> usize {
+    indentation.chars().fold(0, |width, letter| {
         if letter == '\t' {
             width / 4 * 4 + 4
         } else {

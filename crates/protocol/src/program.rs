@@ -404,8 +404,8 @@ pub enum Expr {
 
 impl Function {
     /// Builds the expression that applies this function to an argument.
-    pub fn of(self, value: Expr) -> Expr {
-        Expr::Function(self, Box::new(value))
+    pub fn of(self, argument: Expr) -> Expr {
+        Expr::Function(self, Box::new(argument))
     }
 }
 
@@ -494,10 +494,10 @@ pub struct Search {
 impl Program {
     /// Returns the index of a claim within the JSON list for its kind.
     pub fn place_in_json(&self, id: ClaimId) -> usize {
-        let own = list_in_json(&self.claims[id].kind);
+        let list = list_in_json(&self.claims[id].kind);
         self.claims[..id.0]
             .iter()
-            .filter(|claim| list_in_json(&claim.kind) == own)
+            .filter(|claim| list_in_json(&claim.kind) == list)
             .count()
     }
 }
@@ -586,7 +586,7 @@ impl Claim {
 }
 
 /// Serializes claims as [`ClaimLists`].
-fn by_check<S: Serializer>(claims: &[Claim], to: S) -> Result<S::Ok, S::Error> {
+fn by_check<S: Serializer>(claims: &[Claim], serializer: S) -> Result<S::Ok, S::Error> {
     let mut lists = ClaimLists::default();
 
     for claim in claims {
@@ -625,12 +625,12 @@ fn by_check<S: Serializer>(claims: &[Claim], to: S) -> Result<S::Ok, S::Error> {
         }
     }
 
-    lists.serialize(to)
+    lists.serialize(serializer)
 }
 
 /// Serializes only whether there is a span, so that moving a line does not invalidate the cache.
-fn is_there<S: Serializer>(place: &Option<Place>, to: S) -> Result<S::Ok, S::Error> {
-    to.serialize_bool(place.is_some())
+fn is_there<S: Serializer>(span: &Option<Place>, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_bool(span.is_some())
 }
 
 impl Claim {
@@ -673,7 +673,7 @@ impl Register {
         let shown = self
             .shown
             .as_ref()
-            .filter(|it| it.value.is_empty() && !it.name.is_empty());
+            .filter(|text| text.value.is_empty() && !text.name.is_empty());
         shown.map_or(&self.name, |shown| &shown.name)
     }
 }
@@ -681,16 +681,14 @@ impl Register {
 impl Role {
     /// Returns the name that readers see, in the singular.
     pub fn one(&self) -> &str {
-        self.called
-            .as_ref()
-            .map_or(&self.name, |called| &called.one)
+        self.called.as_ref().map_or(&self.name, |names| &names.one)
     }
 
     /// Returns the name that readers see, in the plural.
     pub fn many(&self) -> &str {
         self.called
             .as_ref()
-            .map_or(&self.plural, |called| &called.many)
+            .map_or(&self.plural, |names| &names.many)
     }
 
     /// Returns whether its actors read the registers of others.
@@ -737,8 +735,8 @@ impl Program {
 
     /// Returns the label with this name.
     pub fn label(&self, name: &str) -> Option<LabelId> {
-        let at = self.labels.iter().position(|label| label == name)?;
-        u8::try_from(at).ok()
+        let index = self.labels.iter().position(|label| label == name)?;
+        u8::try_from(index).ok()
     }
 
     /// Returns the claims with their IDs.
@@ -746,7 +744,7 @@ impl Program {
         self.claims
             .iter()
             .enumerate()
-            .map(|(nth, claim)| (ClaimId(nth), claim))
+            .map(|(index, claim)| (ClaimId(index), claim))
     }
 
     /// Returns the claims of this kind with their IDs.

@@ -35,8 +35,8 @@ pub fn initial(program: &Program, cluster: &Cluster, actor: ActorId) -> String {
 
 /// Returns the name that a deck gives to this actor alone.
 fn own_name<'p>(program: &'p Program, cluster: &Cluster, actor: ActorId) -> Option<&'p str> {
-    let called = program.roles[cluster.role(actor)].called.as_ref()?;
-    called.of(cluster.number(actor))
+    let names = program.roles[cluster.role(actor)].called.as_ref()?;
+    names.of(cluster.number(actor))
 }
 
 /// Returns whether the name of an actor includes its number. If the deck gives a name to its role,
@@ -91,11 +91,13 @@ fn value_in(words: &[String], program: &Program, cluster: &Cluster, value: &Valu
         }
 
         Value::List(list) if list.is_empty() => "empty".to_string(),
-        Value::List(all) | Value::Table(_, all) => {
-            each(all, ", ", |value| value_in(words, program, cluster, value))
-        }
+        Value::List(values) | Value::Table(_, values) => each(values, ", ", |value| {
+            value_in(words, program, cluster, value)
+        }),
 
-        Value::Record(all) => each(all, ":", |value| value_in(words, program, cluster, value)),
+        Value::Record(values) => each(values, ":", |value| {
+            value_in(words, program, cluster, value)
+        }),
         Value::Truth(truth) => if *truth { "yes" } else { "no" }.to_string(),
     }
 }
@@ -106,18 +108,19 @@ pub fn parameter(program: &Program, cluster: &Cluster, value: &Value) -> String 
     match value {
         Value::Actor(actor) => written(program, cluster, *actor),
         Value::Word(word) => program.words[usize::from(*word)].clone(),
-        Value::Table(first, all) => {
-            let all = (first.0..)
+        Value::Table(first, entries) => {
+            let entries = (first.0..)
                 .map(ActorId)
-                .zip(all)
+                .zip(entries)
                 .filter(|(_, value)| **value != Value::None);
 
-            all.map(|(actor, value)| {
-                let value = self::parameter(program, cluster, value);
-                format!("{}: {value}", written(program, cluster, actor))
-            })
-            .collect::<Vec<String>>()
-            .join(", ")
+            entries
+                .map(|(actor, value)| {
+                    let value = self::parameter(program, cluster, value);
+                    format!("{}: {value}", written(program, cluster, actor))
+                })
+                .collect::<Vec<String>>()
+                .join(", ")
         }
         _ => untranslated(program, cluster, value),
     }
@@ -135,60 +138,69 @@ fn spoken(program: &Program, cluster: &Cluster, value: &Value) -> String {
         Value::Set(set) if *set != 0 => {
             actors(program, cluster, &members(*set).collect::<Vec<_>>())
         }
-        Value::List(all) if !all.is_empty() => {
-            let of_list = all.iter().map(|value| match value {
+        Value::List(values) if !values.is_empty() => {
+            let maybe_actors = values.iter().map(|value| match value {
                 Value::Actor(actor) => Some(*actor),
                 _ => None,
             });
-            match of_list.collect::<Option<Vec<ActorId>>>() {
-                Some(all) => actors(program, cluster, &all),
-                None => each(all, ", ", dashed),
+            match maybe_actors.collect::<Option<Vec<ActorId>>>() {
+                Some(values) => actors(program, cluster, &values),
+                None => each(values, ", ", dashed),
             }
         }
-        Value::Table(_, all) => each(all, ", ", dashed),
+        Value::Table(_, values) => each(values, ", ", dashed),
         _ => self::value(program, cluster, value),
     }
 }
 
 /// Lists actors role by role: `proposer 1 and acceptors 1 and 3`.
-fn actors(program: &Program, cluster: &Cluster, all: &[ActorId]) -> String {
+fn actors(program: &Program, cluster: &Cluster, actor_ids: &[ActorId]) -> String {
     let roles = program
         .role_ids()
-        .filter_map(|role| of_role(program, cluster, all, role))
+        .filter_map(|role| of_role(program, cluster, actor_ids, role))
         .collect();
     joined(program, roles)
 }
 
 /// Lists those of the actors that have this role, if any: `acceptors 1 and 3`.
-fn of_role(program: &Program, cluster: &Cluster, all: &[ActorId], role: RoleId) -> Option<String> {
-    let mut all = all.iter().filter(|it| cluster.role(**it) == role);
-    let first = *all.next()?;
+fn of_role(
+    program: &Program,
+    cluster: &Cluster,
+    actor_ids: &[ActorId],
+    role: RoleId,
+) -> Option<String> {
+    let mut actor_ids = actor_ids.iter().filter(|it| cluster.role(**it) == role);
+    let first = *actor_ids.next()?;
 
     let mut numbers = vec![cluster.number(first).to_string()];
-    numbers.extend(all.map(|it| cluster.number(*it).to_string()));
+    numbers.extend(actor_ids.map(|it| cluster.number(*it).to_string()));
     if numbers.len() == 1 {
         return Some(actor(program, cluster, first));
     }
 
-    let many = program.roles[role].many();
-    Some(format!("{many} {}", joined(program, numbers)))
+    let plural = program.roles[role].many();
+    Some(format!("{plural} {}", joined(program, numbers)))
 }
 
 /// Joins items as in a sentence: `1`, `1 and 2`, `1, 2 and 3`.
-fn joined(program: &Program, mut all: Vec<String>) -> String {
-    let last = all.pop().unwrap_or_default();
-    if all.is_empty() {
+fn joined(program: &Program, mut items: Vec<String>) -> String {
+    let last = items.pop().unwrap_or_default();
+    if items.is_empty() {
         last
     } else {
         program
             .and
-            .replace("{first}", &all.join(", "))
+            .replace("{first}", &items.join(", "))
             .replace("{last}", &last)
     }
 }
 
-fn each(all: &[Value], between: &str, show: impl Fn(&Value) -> String) -> String {
-    all.iter().map(show).collect::<Vec<String>>().join(between)
+fn each(values: &[Value], separator: &str, format_one: impl Fn(&Value) -> String) -> String {
+    values
+        .iter()
+        .map(format_one)
+        .collect::<Vec<String>>()
+        .join(separator)
 }
 
 /// Replaces a hyphen by a minus sign, which is visible from the back of a room.
@@ -210,10 +222,10 @@ pub fn raw(program: &Program, cluster: &Cluster, value: &Value) -> String {
             numbers.join(",")
         }
 
-        Value::List(all) | Value::Table(_, all) => {
-            each(all, ",", |value| raw(program, cluster, value))
+        Value::List(values) | Value::Table(_, values) => {
+            each(values, ",", |value| raw(program, cluster, value))
         }
-        Value::Record(all) => each(all, ":", |value| raw(program, cluster, value)),
+        Value::Record(values) => each(values, ":", |value| raw(program, cluster, value)),
         _ => self::value(program, cluster, value),
     }
 }
@@ -237,14 +249,14 @@ pub fn register(
     cluster: &Cluster,
     me: ActorId,
     registers: &[Value],
-    at: RegisterId,
+    register_id: RegisterId,
 ) -> Option<String> {
-    let how = program.roles[cluster.role(me)].registers[at]
+    let template = program.roles[cluster.role(me)].registers[register_id]
         .shown
         .as_ref()?;
 
-    if how.value.is_empty() {
-        return Some(value(program, cluster, &registers[at]));
+    if template.value.is_empty() {
+        return Some(value(program, cluster, &registers[register_id]));
     }
 
     let mut frame = Frame {
@@ -254,7 +266,7 @@ pub fn register(
     };
 
     // If a part of it cannot be computed, the rest would say little: `–` rather than `–/3`.
-    let text = text(program, cluster, &how.value, &mut frame);
+    let text = text(program, cluster, &template.value, &mut frame);
     Some(text.unwrap_or_else(|_| value(program, cluster, &Value::None)))
 }
 
@@ -267,14 +279,14 @@ pub fn changes(
     before: &[Value],
     after: &[Value],
 ) -> String {
-    let shown = |registers, at| register(program, cluster, me, registers, at);
+    let shown = |registers, id| register(program, cluster, me, registers, id);
     let registers = &program.roles[cluster.role(me)].registers;
 
     let mut changed = Vec::new();
-    for (at, register) in (0..).map(RegisterId).zip(registers) {
-        let now = shown(after, at);
+    for (id, register) in (0..).map(RegisterId).zip(registers) {
+        let now = shown(after, id);
         if let (Some(name), Some(text)) = (register.in_picture(), &now)
-            && now != shown(before, at)
+            && now != shown(before, id)
         {
             changed.push(format!("{name} {}", with_dashes(text)));
         }
@@ -286,12 +298,12 @@ pub fn changes(
 
     // Lists and sets already contain commas.
     let has_commas = changed.iter().any(|one| one.contains(','));
-    let between = if has_commas { "; " } else { ", " };
+    let separator = if has_commas { "; " } else { ", " };
 
     format!(
         "{}: {}.",
         actor(program, cluster, me),
-        changed.join(between)
+        changed.join(separator)
     )
 }
 
@@ -303,13 +315,13 @@ pub fn text_so_far(
     program: &Program,
     cluster: &Cluster,
     parts: &[TextPart],
-    frame: &mut Frame<'_>,
+    context: &mut Frame<'_>,
 ) -> String {
-    let one = |part| {
-        let text = text(program, cluster, std::slice::from_ref(part), frame);
+    let render_part = |part| {
+        let text = text(program, cluster, std::slice::from_ref(part), context);
         text.unwrap_or_else(|_| MISSING.to_string())
     };
-    parts.iter().map(one).collect()
+    parts.iter().map(render_part).collect()
 }
 
 /// Fills in the values of a text.
@@ -317,14 +329,16 @@ pub fn text(
     program: &Program,
     cluster: &Cluster,
     parts: &[TextPart],
-    frame: &mut Frame<'_>,
+    context: &mut Frame<'_>,
 ) -> Result<String, String> {
     let mut text = String::new();
 
     for part in parts {
         match part {
             TextPart::Words(words) => text.push_str(words),
-            TextPart::Value(expr) => text.push_str(&spoken(program, cluster, &frame.value(expr)?)),
+            TextPart::Value(expr) => {
+                text.push_str(&spoken(program, cluster, &context.value(expr)?))
+            }
         }
     }
     Ok(text)

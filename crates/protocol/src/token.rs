@@ -49,70 +49,70 @@ const SYMBOLS: [&str; 19] = [
 
 /// Tokenizes `range`, a line or a part of one, up to a comment.
 pub fn tokens(source: &Source, range: Range<usize>) -> Vec<Lexeme> {
-    let mut all: Vec<Lexeme> = Vec::new();
-    let mut at = range.start;
+    let mut result: Vec<Lexeme> = Vec::new();
+    let mut offset = range.start;
 
-    while at < range.end {
-        let rest = &source.text[at..range.end];
+    while offset < range.end {
+        let rest = &source.text[offset..range.end];
         let first = rest.chars().next().expect("the rest is not empty");
 
         if first == '#' {
             break;
         }
         if first == ' ' {
-            at += 1;
+            offset += 1;
             continue;
         }
 
-        let (length, token) = token(rest, first, all.last().map(|lexeme| &lexeme.token));
-        all.push(Lexeme {
+        let (length, token) = token(rest, first, result.last().map(|lexeme| &lexeme.token));
+        result.push(Lexeme {
             token,
-            range: at..at + length,
+            range: offset..offset + length,
         });
-        at += length;
+        offset += length;
     }
-    all
+    result
 }
 
 /// Reports the invalid tokens of a whole source or a part of it.
-pub fn tell(reader: &Reader, all: &[Lexeme]) {
-    let mut told: Vec<(&Mistaken, Range<usize>, usize)> = Vec::new();
-    for lexeme in all {
-        let Token::Mistaken(mistaken) = &lexeme.token else {
+pub fn tell(reader: &Reader, lexemes: &[Lexeme]) {
+    let mut errors: Vec<(&Mistaken, Range<usize>, usize)> = Vec::new();
+    for lexeme in lexemes {
+        let Token::Mistaken(lex_error) = &lexeme.token else {
             continue;
         };
 
-        let same = told
+        let same = errors
             .iter_mut()
-            .find(|(other, ..)| mistaken.is_habit && *other == mistaken);
+            .find(|(other, ..)| lex_error.is_habit && *other == lex_error);
         match same {
-            Some((.., more)) => *more += 1,
-            None => told.push((mistaken, lexeme.range.clone(), 0)),
+            Some((.., repeats)) => *repeats += 1,
+            None => errors.push((lex_error, lexeme.range.clone(), 0)),
         }
     }
 
-    for (mistaken, range, more) in told {
-        let label = if more == 0 {
+    for (lex_error, range, repeats) in errors {
+        let label = if repeats == 0 {
             String::new()
         } else {
-            format!("and {more} more in this file")
+            format!("and {repeats} more in this file")
         };
 
-        let Mistaken { message, help, .. } = mistaken.clone();
-        let mistake = Diagnostic::mistake(reader.place(range), message);
-        reader.report(mistake.label(label).help(help));
+        let Mistaken { message, help, .. } = lex_error.clone();
+        let error = Diagnostic::mistake(reader.place(range), message);
+        reader.report(error.label(label).help(help));
     }
 }
 
 /// Returns the length in bytes of the token at the beginning of `rest`, and that token.
-fn token(rest: &str, first: char, before: Option<&Token>) -> (usize, Token) {
+fn token(rest: &str, first: char, previous: Option<&Token>) -> (usize, Token) {
     // The previous name is used in suggestions: `n += 1` becomes `n = n + …`.
-    let name_before = match before {
+    let name_before = match previous {
         Some(Token::Name(name)) => name,
         _ => "x",
     };
 
-    if let Some(foreign) = foreign_syntax::sign(rest, name_before, before.is_none()) {
+    if let Some(foreign) = foreign_syntax::sign(rest, name_before, previous.is_none()) {
         return (foreign.length, habit(foreign.sign, foreign.help));
     }
 
@@ -131,12 +131,12 @@ fn token(rest: &str, first: char, before: Option<&Token>) -> (usize, Token) {
     }
 }
 
-fn habit(written: &str, help: impl Into<Help>) -> Token {
+fn habit(source_text: &str, help: impl Into<Help>) -> Token {
     let message = format!(
         "`{}` does not exist here",
         // Control characters are escaped to make them visible, but `escape_debug` would also put a
         // backslash before an apostrophe.
-        written
+        source_text
             .chars()
             .map(|letter| match letter {
                 '\'' => "'".to_string(),
@@ -172,60 +172,58 @@ fn letters(rest: &str) -> &str {
 
 /// Lexes a name. `is_role` says that it follows the word `role`, which changes the help.
 fn name(rest: &str, is_role: bool) -> (usize, Token) {
-    let written = letters(rest);
-    let is_small = |letter| matches!(letter, 'a'..='z' | '0'..='9' | '_');
+    let word = letters(rest);
+    let is_allowed = |letter| matches!(letter, 'a'..='z' | '0'..='9' | '_');
 
-    if written.starts_with(|first: char| first.is_ascii_lowercase())
-        && written.chars().all(is_small)
-    {
-        return (written.len(), Token::Name(written.to_string()));
+    if word.starts_with(|first: char| first.is_ascii_lowercase()) && word.chars().all(is_allowed) {
+        return (word.len(), Token::Name(word.to_string()));
     }
 
-    let meant = foreign_syntax::name(written);
-    let help = if meant.chars().all(is_small) && !meant.is_empty() {
+    let suggestion = foreign_syntax::name(word);
+    let help = if suggestion.chars().all(is_allowed) && !suggestion.is_empty() {
         Help::from(format!(
-            "names are small letters, digits and `_`: `{meant}`"
+            "names are small letters, digits and `_`: `{suggestion}`"
         ))
-        .instead(written, meant)
+        .instead(word, suggestion)
     } else if is_role {
         format!(
             "use the letters a to z, and in deck.toml give the role the name that readers see: \
-             `name = \"{written}\"`"
+             `name = \"{word}\"`"
         )
         .into()
     } else {
         "names are the letters a to z, digits and `_`".into()
     };
 
-    (written.len(), habit(written, help))
+    (word.len(), habit(word, help))
 }
 
 fn number(rest: &str) -> (usize, Token) {
     // Letters after the digits are included, so that `5s` gets one helpful error.
-    let written = letters(rest);
-    let unit = written.trim_start_matches(|digit: char| digit.is_ascii_digit());
+    let word = letters(rest);
+    let unit = word.trim_start_matches(|digit: char| digit.is_ascii_digit());
 
-    let token = match (written.parse().ok(), foreign_syntax::milliseconds(unit)) {
+    let token = match (word.parse().ok(), foreign_syntax::milliseconds(unit)) {
         (Some(number), _) => Token::Number(number),
 
         (None, _) if unit.is_empty() => mistaken(
-            format!("`{written}` is not a number that fits"),
+            format!("`{word}` is not a number that fits"),
             format!("whole numbers go up to {}", i32::MAX),
         ),
 
         (None, Some(scale)) => {
-            let digits = &written[..written.len() - unit.len()];
-            let meant = digits
+            let digits = &word[..word.len() - unit.len()];
+            let millis = digits
                 .parse()
                 .ok()
                 .and_then(|number: i32| number.checked_mul(scale));
 
             let help = "durations are milliseconds, without a unit";
             habit(
-                written,
-                match meant {
-                    Some(meant) => {
-                        Help::from(format!("{help}: `{meant}`")).instead(written, meant.to_string())
+                word,
+                match millis {
+                    Some(millis) => {
+                        Help::from(format!("{help}: `{millis}`")).instead(word, millis.to_string())
                     }
                     None => help.into(),
                 },
@@ -233,12 +231,12 @@ fn number(rest: &str) -> (usize, Token) {
         }
 
         (None, None) => mistaken(
-            format!("`{written}` is neither a number nor a name"),
+            format!("`{word}` is neither a number nor a name"),
             "numbers are digits, and names begin with a letter",
         ),
     };
 
-    (written.len(), token)
+    (word.len(), token)
 }
 
 fn text(rest: &str) -> (usize, Token) {
@@ -256,26 +254,26 @@ fn text(rest: &str) -> (usize, Token) {
 
 fn label(rest: &str) -> (usize, Token) {
     let end = rest[1..].find(|letter| !(is_letter(letter) || letter == '-'));
-    let written = &rest[1..end.map_or(rest.len(), |end| end + 1)];
-    let is_small = |letter| matches!(letter, 'a'..='z' | '0'..='9' | '-');
+    let word = &rest[1..end.map_or(rest.len(), |end| end + 1)];
+    let is_allowed = |letter| matches!(letter, 'a'..='z' | '0'..='9' | '-');
 
-    let token = if written.is_empty() {
+    let token = if word.is_empty() {
         mistaken(
             "this label has no name",
             "write a name after the `@`, like `@adopt`",
         )
-    } else if written.chars().all(is_small) {
-        Token::Label(written.to_string())
+    } else if word.chars().all(is_allowed) {
+        Token::Label(word.to_string())
     } else {
-        let meant = foreign_syntax::name(written).replace('_', "-");
-        let help = if meant.chars().all(is_small) {
+        let suggestion = foreign_syntax::name(word).replace('_', "-");
+        let help = if suggestion.chars().all(is_allowed) {
             let help = "labels consist of lower-case letters, digits and `-`";
-            Help::from(format!("{help}: `@{meant}`")).instead(written, meant)
+            Help::from(format!("{help}: `@{suggestion}`")).instead(word, suggestion)
         } else {
             "labels consist of the letters a to z, digits and `-`".into()
         };
-        habit(&rest[..=written.len()], help)
+        habit(&rest[..=word.len()], help)
     };
 
-    (1 + written.len(), token)
+    (1 + word.len(), token)
 }

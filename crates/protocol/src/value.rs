@@ -49,9 +49,9 @@ pub enum Value {
 impl Value {
     /// Returns the approximate size in bytes, including everything that it contains.
     pub fn bytes(&self) -> usize {
-        let inside = match self {
-            Value::List(all) | Value::Record(all) | Value::Table(_, all) => {
-                all.iter().map(Value::bytes).sum()
+        let heap_size = match self {
+            Value::List(values) | Value::Record(values) | Value::Table(_, values) => {
+                values.iter().map(Value::bytes).sum()
             }
             Value::None
             | Value::Number(_)
@@ -60,7 +60,7 @@ impl Value {
             | Value::Set(_)
             | Value::Truth(_) => 0,
         };
-        size_of::<Value>() + inside
+        size_of::<Value>() + heap_size
     }
 }
 
@@ -73,11 +73,11 @@ pub const LIST_MAX: usize = 32;
 /// Iterates over the actors in a bit set, in ascending order.
 #[inline]
 pub fn members(set: u64) -> impl Iterator<Item = ActorId> {
-    let mut left = set;
+    let mut remaining = set;
     std::iter::from_fn(move || {
-        let first = (left != 0).then(|| left.trailing_zeros())?;
+        let first = (remaining != 0).then(|| remaining.trailing_zeros())?;
         // Clears the lowest bit that is set.
-        left &= left - 1;
+        remaining &= remaining - 1;
         Some(ActorId(first as u8))
     })
 }

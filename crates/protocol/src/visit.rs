@@ -13,9 +13,9 @@ pub fn statements<'p>(block: &'p [Statement], visit: &mut dyn FnMut(&'p Statemen
         visit(statement);
 
         match &statement.does {
-            Instruction::If(_, then, other) => {
+            Instruction::If(_, then, otherwise) => {
                 statements(then, visit);
-                statements(other, visit);
+                statements(otherwise, visit);
             }
             Instruction::For(.., block) => statements(block, visit),
             _ => {}
@@ -25,11 +25,11 @@ pub fn statements<'p>(block: &'p [Statement], visit: &mut dyn FnMut(&'p Statemen
 
 /// Returns whether a block contains a `say` statement.
 pub fn speaks(block: &[Statement]) -> bool {
-    let mut speaks = false;
-    statements(block, &mut |it| {
-        speaks |= matches!(it.does, Instruction::Say(_));
+    let mut found = false;
+    statements(block, &mut |statement| {
+        found |= matches!(statement.does, Instruction::Say(_));
     });
-    speaks
+    found
 }
 
 /// Visits every `send` of a block: the message, the values that it carries, and its receivers.
@@ -51,13 +51,13 @@ pub fn expressions<'p>(expr: &'p Expr, visit: &mut dyn FnMut(&'p Expr)) {
 
 /// Returns the message types that a condition asks about with `under way`, as a bit set.
 pub fn asked_of_messages(condition: &Expr) -> u64 {
-    let mut asked = 0;
+    let mut mask = 0;
     expressions(condition, &mut |expr| {
         if let Expr::UnderWay(message) = expr {
-            asked |= 1 << message.0;
+            mask |= 1 << message.0;
         }
     });
-    asked
+    mask
 }
 
 /// Returns the direct subexpressions of an expression.
@@ -202,8 +202,8 @@ impl Program {
 impl Rule {
     /// Returns whether it is a rule for this message.
     #[inline]
-    pub fn is_for(&self, wanted: MessageId) -> bool {
-        matches!(self.trigger, Trigger::Message { message, .. } if message == wanted)
+    pub fn is_for(&self, message_id: MessageId) -> bool {
+        matches!(self.trigger, Trigger::Message { message, .. } if message == message_id)
     }
 
     /// Returns its name, if it is an action.

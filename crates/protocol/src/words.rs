@@ -71,8 +71,10 @@ pub enum Colour {
 }
 
 /// Returns whether the word that ends at `end` is an `off` right after a label.
-fn is_after_label(all: &[(Range<usize>, Colour)], text: &str, end: usize) -> bool {
-    let label = all.last().filter(|(_, colour)| *colour == Colour::Label);
+fn is_after_label(highlights: &[(Range<usize>, Colour)], text: &str, end: usize) -> bool {
+    let label = highlights
+        .last()
+        .filter(|(_, colour)| *colour == Colour::Label);
     label.is_some_and(|(label, _)| text[label.end..end].trim_start() == "off")
 }
 
@@ -82,21 +84,23 @@ pub fn colours(
     range: Range<usize>,
     is_role: impl Fn(&str) -> bool,
 ) -> Vec<(Range<usize>, Colour)> {
-    let is_at_margin = !source.text[range.clone()].starts_with([' ', '\t']);
+    let is_top_level = !source.text[range.clone()].starts_with([' ', '\t']);
     let is_keyword = |word: &str| {
         let mut keywords = STATEMENTS.iter().chain(&KEYWORDS);
-        keywords.any(|known| *known == word) || is_at_margin && AT_MARGIN.contains(&word)
+        keywords.any(|known| *known == word) || is_top_level && AT_MARGIN.contains(&word)
     };
 
-    let mut all = Vec::new();
+    let mut highlights = Vec::new();
     let mut end = range.start;
 
     for lexeme in tokens(source, range.clone()) {
         end = lexeme.range.end;
         let colour = match &lexeme.token {
             // `@cut off` is highlighted as one label.
-            Token::Name(name) if name == "off" && is_after_label(&all, &source.text, end) => {
-                let (label, _) = all.last_mut().expect("it is the label");
+            Token::Name(name)
+                if name == "off" && is_after_label(&highlights, &source.text, end) =>
+            {
+                let (label, _) = highlights.last_mut().expect("it is the label");
                 label.end = end;
                 continue;
             }
@@ -108,14 +112,14 @@ pub fn colours(
             _ => continue,
         };
 
-        all.push((lexeme.range, colour));
+        highlights.push((lexeme.range, colour));
     }
 
     // The lexer stops at a comment, so a `#` after the last token begins one.
     let rest = source.text[end..range.end].trim_end();
     if let Some(comment) = rest.find('#') {
-        all.push((end + comment..end + rest.len(), Colour::Comment));
+        highlights.push((end + comment..end + rest.len(), Colour::Comment));
     }
 
-    all
+    highlights
 }

@@ -27,8 +27,8 @@ impl Beginnings {
 
         for (actor, state) in rules.cluster.actors().zip(&start.actors) {
             for (_, rule) in state.beginnings(rules, actor) {
-                let all = start.acting(rules, actor).parameters(rule)?;
-                open.push((actor, rule, all.into_iter().flatten().collect()));
+                let values = start.acting(rules, actor).parameters(rule)?;
+                open.push((actor, rule, values.into_iter().flatten().collect()));
             }
         }
 
@@ -42,9 +42,9 @@ impl Beginnings {
 
     /// Returns the number of initial states.
     pub fn count(&self) -> u64 {
-        self.open
-            .iter()
-            .fold(1, |count, (.., all)| count.saturating_mul(all.len() as u64))
+        self.open.iter().fold(1, |count, (.., values)| {
+            count.saturating_mul(values.len() as u64)
+        })
     }
 
     /// Builds one initial state. `pick` gets the number of values of each open register, and
@@ -60,15 +60,25 @@ impl Beginnings {
         let mut world = start.clone();
         let mut result = Ok(());
 
-        for (actor, rule, all) in &self.open {
-            let nth = pick(all.len());
-            let ran = u8::try_from(*rule).expect("a role has fewer rules");
-            moves.push(Move::Act(*actor, vec![ran], Some(all[nth].clone())));
+        for (actor, rule, values) in &self.open {
+            let index = pick(values.len());
+            let rule_index = u8::try_from(*rule).expect("a role has fewer rules");
+            moves.push(Move::Act(
+                *actor,
+                vec![rule_index],
+                Some(values[index].clone()),
+            ));
 
             // Even if one choice causes an error, the moves list all choices.
-            let chooses = vec![Step::Do(*actor, Choice { rule: *rule, nth })];
+            let steps = vec![Step::Do(
+                *actor,
+                Choice {
+                    rule: *rule,
+                    nth: index,
+                },
+            )];
             if result.is_ok() {
-                result = take(rules, &mut world, drive, *actor, chooses).map(drop);
+                result = take(rules, &mut world, drive, *actor, steps).map(drop);
             }
         }
         (moves, result.map(|()| world))
@@ -81,12 +91,12 @@ impl Beginnings {
         drive: Drive,
         start: &'a World,
     ) -> impl Iterator<Item = Beginning> + 'a {
-        (0..self.count()).map(move |mut nth| {
+        (0..self.count()).map(move |mut remaining| {
             // Read the index as a mixed-radix number, with one digit for each open register.
             self.one(rules, drive, start, |count| {
-                let at = nth % count as u64;
-                nth /= count as u64;
-                usize::try_from(at).expect("it is less than the count")
+                let digit = remaining % count as u64;
+                remaining /= count as u64;
+                usize::try_from(digit).expect("it is less than the count")
             })
         })
     }

@@ -37,10 +37,10 @@ impl Stream {
     }
 
     /// Picks a random item. Draws no number if there is no choice.
-    pub fn one_of<T: Copy>(&mut self, all: &[T]) -> Option<T> {
-        match all {
-            [] | [_] => all.first().copied(),
-            _ => Some(all[self.below(u32::try_from(all.len()).ok()?) as usize]),
+    pub fn one_of<T: Copy>(&mut self, items: &[T]) -> Option<T> {
+        match items {
+            [] | [_] => items.first().copied(),
+            _ => Some(items[self.below(u32::try_from(items.len()).ok()?) as usize]),
         }
     }
 }
@@ -52,15 +52,15 @@ pub const NUMBER_MAX: u32 = 40;
 
 /// Returns the table of random numbers for a seed.
 pub fn numbers(seed: u32) -> [u8; NUMBERS] {
-    let mut stream = Stream::new([seed, 0, 0, 1]);
-    std::array::from_fn(|_| stream.below(NUMBER_MAX + 1) as u8)
+    let mut rng = Stream::new([seed, 0, 0, 1]);
+    std::array::from_fn(|_| rng.below(NUMBER_MAX + 1) as u8)
 }
 
 /// Returns the table index for an occurrence of a pair: a channel from one actor to another, or an
 /// actor and one of its rules. The factors are coprime to the length of the table, so that
 /// neighbours land far apart. `web/player/simulation/timing.js` uses the same formula.
-pub fn place(one: usize, other: usize, nth: usize) -> usize {
-    (one * 37 + other * 11 + nth * 53) % NUMBERS
+pub fn place(first: usize, second: usize, occurrence: usize) -> usize {
+    (first * 37 + second * 11 + occurrence * 53) % NUMBERS
 }
 
 #[cfg(test)]

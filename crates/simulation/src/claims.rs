@@ -28,17 +28,17 @@ impl Observation<'_> {
         let living = (0..).zip(&world.actors).filter(|(_, actor)| actor.alive);
 
         // No rule has seen a queued message yet, so it still counts as in flight.
-        let waiting = world.actors.iter().flat_map(|actor| &actor.inbox);
-        let asked = visit::asked_of_messages(&condition.body);
+        let queued = world.actors.iter().flat_map(|actor| &actor.inbox);
+        let observed_mask = visit::asked_of_messages(&condition.body);
         let messages = world
             .flying
             .iter()
-            .chain(waiting)
-            .filter(|it| asked >> it.message.name.0 & 1 == 1);
+            .chain(queued)
+            .filter(|it| observed_mask >> it.message.name.0 & 1 == 1);
 
         Observation {
             everyone: world.actors.iter().map(|it| &it.registers[..]).collect(),
-            alive: living.fold(0, |alive, (nth, _)| alive | 1 << nth),
+            alive: living.fold(0, |alive, (index, _)| alive | 1 << index),
             under_way: messages
                 .map(|it| it.message.under_way(it.from, it.to))
                 .collect(),
@@ -57,8 +57,12 @@ impl Observation<'_> {
 }
 
 /// Whether a condition holds in a state.
-pub fn holds(rules: Rules<'_>, condition: &Condition, seen: &Observation<'_>) -> Computed<bool> {
-    let truth = seen.frame(rules).truth(&condition.body);
+pub fn holds(
+    rules: Rules<'_>,
+    condition: &Condition,
+    observation: &Observation<'_>,
+) -> Computed<bool> {
+    let truth = observation.frame(rules).truth(&condition.body);
     truth.map_err(RuntimeError::at(&condition.range))
 }
 
@@ -75,15 +79,18 @@ pub const BETWEEN_VALUES: &str = " and ";
 /// Formats the outcome of a run from the final values of the outcome register: the distinct values
 /// other than `none`, sorted as text.
 pub fn outcome_of<'v>(rules: Rules<'_>, values: impl Iterator<Item = &'v Value>) -> String {
-    let all: BTreeSet<String> = values
+    let distinct: BTreeSet<String> = values
         .filter(|value| **value != Value::None)
         .map(|value| show::untranslated(rules.program, rules.cluster, value))
         .collect();
 
-    if all.is_empty() {
+    if distinct.is_empty() {
         NO_VALUE.to_string()
     } else {
-        all.into_iter().collect::<Vec<_>>().join(BETWEEN_VALUES)
+        distinct
+            .into_iter()
+            .collect::<Vec<_>>()
+            .join(BETWEEN_VALUES)
     }
 }
 
@@ -108,10 +115,10 @@ pub fn keeps(never: Never, before: &Value, after: &Value) -> bool {
 /// Whether a change to the registers of an actor violates a step invariant about one register of
 /// its role.
 pub fn breaks(claim: &Claim, role: RoleId, before: &[Value], after: &[Value]) -> bool {
-    let (Some(never), Some((of, register))) = (claim.never(), claim.register) else {
+    let (Some(never), Some((claim_role, register))) = (claim.never(), claim.register) else {
         return false;
     };
-    of == role && !keeps(never, &before[register], &after[register])
+    claim_role == role && !keeps(never, &before[register], &after[register])
 }
 
 /// A binding of a claim's quantified variables, and the claim's value for that binding.
@@ -119,20 +126,24 @@ pub type MemberValue = (Vec<Value>, Computed<Value>);
 
 /// Evaluates a condition for each binding of its claim's quantified variables. The bindings are the
 /// same in every state, and come in the same order.
-pub fn values(rules: Rules<'_>, condition: &Condition, seen: &Observation<'_>) -> Vec<MemberValue> {
-    let mut found = Vec::new();
-    let mut add = |members, value: Result<Value, String>| {
-        found.push((members, value.map_err(RuntimeError::at(&condition.range))));
+pub fn values(
+    rules: Rules<'_>,
+    condition: &Condition,
+    observation: &Observation<'_>,
+) -> Vec<MemberValue> {
+    let mut results = Vec::new();
+    let mut add = |binding, value: Result<Value, String>| {
+        results.push((binding, value.map_err(RuntimeError::at(&condition.range))));
     };
 
     collect(
-        &mut seen.frame(rules),
+        &mut observation.frame(rules),
         &condition.body,
         condition.depth,
         &mut add,
     );
 
-    found
+    results
 }
 
 /// Evaluates the expression inside the first `depth` quantifiers, once for each binding.
@@ -140,19 +151,19 @@ fn collect(
     frame: &mut Frame<'_>,
     body: &Expr,
     depth: usize,
-    found: &mut dyn FnMut(Vec<Value>, Result<Value, String>),
+    on_result: &mut dyn FnMut(Vec<Value>, Result<Value, String>),
 ) {
     let (Expr::Each(_, first, names, domain, inner), Some(depth)) = (body, depth.checked_sub(1))
     else {
-        return found(frame.locals.to_vec(), frame.value(body));
+        return on_result(frame.locals.to_vec(), frame.value(body));
     };
 
-    match frame.value(domain).and_then(|all| members_of(&all)) {
-        Err(why) => found(frame.locals.to_vec(), Err(why)),
-        Ok(all) => {
-            let locals = usize::from(*first) + names.len();
-            go_through(frame, &all, locals, &mut |frame| {
-                collect(frame, inner, depth, found);
+    match frame.value(domain).and_then(|members| members_of(&members)) {
+        Err(error) => on_result(frame.locals.to_vec(), Err(error)),
+        Ok(members) => {
+            let n_locals = usize::from(*first) + names.len();
+            go_through(frame, &members, n_locals, &mut |frame| {
+                collect(frame, inner, depth, on_result);
             });
         }
     }
@@ -162,19 +173,19 @@ fn collect(
 /// `visit` for each combination.
 fn go_through(
     frame: &mut Frame<'_>,
-    all: &[Value],
-    locals: usize,
+    members: &[Value],
+    n_locals: usize,
     visit: &mut dyn FnMut(&mut Frame<'_>),
 ) {
-    if frame.locals.len() == locals {
+    if frame.locals.len() == n_locals {
         return visit(frame);
     }
 
-    for member in all {
-        let before = frame.locals.len();
-        frame.bind(before, member.clone());
-        go_through(frame, all, locals, visit);
-        frame.forget(before);
+    for member in members {
+        let slot = frame.locals.len();
+        frame.bind(slot, member.clone());
+        go_through(frame, members, n_locals, visit);
+        frame.forget(slot);
     }
 }
 
@@ -214,22 +225,26 @@ fn total(costs: impl Iterator<Item = u64>) -> u64 {
 }
 
 fn cost(expr: &Expr, cluster: &Cluster) -> u64 {
-    let inside = match expr {
+    let inner_cost = match expr {
         Expr::Each(_, _, names, domain, body) => most_members(domain, cluster)
             .saturating_pow(names.len() as u32)
             .saturating_mul(cost(body, cluster))
             .saturating_add(cost(domain, cluster)),
-        _ => total(visit::inside(expr).into_iter().map(|it| cost(it, cluster))),
+        _ => total(
+            visit::inside(expr)
+                .into_iter()
+                .map(|child| cost(child, cluster)),
+        ),
     };
 
-    inside.saturating_add(1)
+    inner_cost.saturating_add(1)
 }
 
 /// Like [`claim_cost`], but for the statements of a rule.
 pub fn cost_of_block(block: &[Statement], cluster: &Cluster) -> u64 {
     total(block.iter().map(|statement| {
         let values = visit::of_statement(statement).into_iter();
-        let inside = match &statement.does {
+        let inner_cost = match &statement.does {
             Instruction::For(_, _, domain, block) => {
                 most_members(domain, cluster).saturating_mul(cost_of_block(block, cluster))
             }
@@ -240,24 +255,24 @@ pub fn cost_of_block(block: &[Statement], cluster: &Cluster) -> u64 {
         };
 
         total(values.map(|expr| cost(expr, cluster)))
-            .saturating_add(inside)
+            .saturating_add(inner_cost)
             .saturating_add(1)
     }))
 }
 
 /// Returns an upper bound on the size of a set or a list.
 fn most_members(domain: &Expr, cluster: &Cluster) -> u64 {
-    let any = u64::from(cluster.size()).max(LIST_MAX as u64);
+    let fallback = u64::from(cluster.size()).max(LIST_MAX as u64);
     match domain {
         Expr::Everyone(role) => u64::from(cluster.set(*role).count_ones()),
-        Expr::BinaryFunction(BinaryFunction::Range, least, most) => match (&**least, &**most) {
+        Expr::BinaryFunction(BinaryFunction::Range, start, end) => match (&**start, &**end) {
             // A range such as `1 to entries` has as many members as the limit says.
             (Expr::Value(Value::Number(1)), Expr::Limit(limit)) => {
                 u64::try_from(cluster.limits[usize::from(*limit)]).unwrap_or(0)
             }
-            _ => any,
+            _ => fallback,
         },
-        _ => any,
+        _ => fallback,
     }
 }
 

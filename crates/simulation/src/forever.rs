@@ -37,18 +37,18 @@ pub fn goes_on_without(
     let worlds = worlds(rules, opening, steps.iter().copied())?;
 
     // Try the shortest loop first.
-    for from in (0..steps.len()).rev() {
-        if is_fair_loop(rules, &worlds[from..], &steps[from..])?
-            && missing(claim, rules, &worlds, from)?.is_some()
+    for loop_start in (0..steps.len()).rev() {
+        if is_fair_loop(rules, &worlds[loop_start..], &steps[loop_start..])?
+            && missing(claim, rules, &worlds, loop_start)?.is_some()
         {
-            return Ok(Some(from));
+            return Ok(Some(loop_start));
         }
     }
 
     // There is no loop, but a run may also stop where it has no obligations.
-    let ends = duties(rules, &worlds[steps.len()])?.is_empty()
+    let may_stop = duties(rules, &worlds[steps.len()])?.is_empty()
         && missing(claim, rules, &worlds, steps.len())?.is_some();
-    Ok(ends.then_some(steps.len()))
+    Ok(may_stop.then_some(steps.len()))
 }
 
 /// Returns the binding of the claim's quantified variables for which the goal is never reached, in
@@ -58,13 +58,13 @@ pub fn missing_for(
     rules: Rules<'_>,
     opening: &World,
     steps: impl Iterator<Item = Step>,
-    from: usize,
+    loop_start: usize,
 ) -> Option<Vec<Value>> {
     let worlds = worlds(rules, opening, steps).ok()?;
-    let nth = missing(claim, rules, &worlds, from).ok()??;
+    let index = missing(claim, rules, &worlds, loop_start).ok()??;
 
     let mut values = values_in(rules, &claim.condition, opening);
-    Some(values.swap_remove(nth).0)
+    Some(values.swap_remove(index).0)
 }
 
 /// Returns the world before the first step, and the world after each step.
@@ -96,19 +96,19 @@ fn is_fair_loop(rules: Rules<'_>, worlds: &[World], steps: &[Step]) -> Computed<
 
     // Weak fairness: an obligation stays unmet only if it is enabled in every world of the loop.
     // Strong fairness: one that is enabled in any world has to be met.
-    let mut owed = duties(rules, &worlds[0])?;
-    let mut fair = Vec::new();
-    let mut all_done = Vec::new();
+    let mut unmet = duties(rules, &worlds[0])?;
+    let mut strong = Vec::new();
+    let mut all_met = Vec::new();
 
     for (step, pair) in steps.iter().zip(worlds.windows(2)) {
-        let done = duty(rules, &pair[0], *step);
-        let possible = duties(rules, &pair[1])?;
-        owed.retain(|duty| Some(duty) != done.as_ref() && possible.contains(duty));
-        fair.extend(possible.into_iter().filter(|duty| is_strong(rules, duty)));
-        all_done.extend(done);
+        let met = duty(rules, &pair[0], *step);
+        let enabled = duties(rules, &pair[1])?;
+        unmet.retain(|duty| Some(duty) != met.as_ref() && enabled.contains(duty));
+        strong.extend(enabled.into_iter().filter(|duty| is_strong(rules, duty)));
+        all_met.extend(met);
     }
 
-    Ok(owed.is_empty() && fair.iter().all(|duty| all_done.contains(duty)))
+    Ok(unmet.is_empty() && strong.iter().all(|duty| all_met.contains(duty)))
 }
 
 /// Whether a step cannot be repeated forever.
@@ -121,14 +121,14 @@ fn is_once(rules: Rules<'_>, step: Step) -> bool {
 }
 
 /// Whether two worlds are in the same state, ignoring counters and message ids.
-fn are_alike(rules: Rules<'_>, one: &World, other: &World) -> bool {
+fn are_alike(rules: Rules<'_>, a: &World, b: &World) -> bool {
     let keeps_order = rules.program.keeps_order();
-    hash_of(one, keeps_order) == hash_of(other, keeps_order)
+    hash_of(a, keeps_order) == hash_of(b, keeps_order)
 }
 
 /// Returns the obligations that are enabled in a world and would change its state.
 fn duties(rules: Rules<'_>, world: &World) -> Computed<Vec<Duty>> {
-    let mut all = Vec::new();
+    let mut obligations = Vec::new();
     for step in next_steps(rules, world)? {
         let Some(duty) = duty(rules, world, step) else {
             continue;
@@ -137,10 +137,10 @@ fn duties(rules: Rules<'_>, world: &World) -> Computed<Vec<Duty>> {
         let mut after = world.clone();
         after.apply(rules, step)?;
         if !are_alike(rules, world, &after) {
-            all.push(duty);
+            obligations.push(duty);
         }
     }
-    Ok(all)
+    Ok(obligations)
 }
 
 /// Returns all enabled steps other than faults.
@@ -177,8 +177,8 @@ fn next_steps(rules: Rules<'_>, world: &World) -> Computed<Vec<Step>> {
 
 /// Whether an obligation is strongly fair: it must be met even if it is enabled only
 /// intermittently.
-fn is_strong(rules: Rules<'_>, duty: &Duty) -> bool {
-    let Duty::Action(actor, rule) = duty else {
+fn is_strong(rules: Rules<'_>, obligation: &Duty) -> bool {
+    let Duty::Action(actor, rule) = obligation else {
         return false;
     };
     rules.role(*actor).rules[*rule].is_fair()
@@ -209,35 +209,37 @@ fn missing(
     claim: &Claim,
     rules: Rules<'_>,
     worlds: &[World],
-    from: usize,
+    loop_start: usize,
 ) -> Computed<Option<usize>> {
-    let mut waits: Vec<bool> = Vec::new();
-    let mut ever: Vec<bool> = Vec::new();
+    let mut pending: Vec<bool> = Vec::new();
+    let mut fails_in_loop: Vec<bool> = Vec::new();
 
-    for (at, world) in worlds.iter().enumerate() {
+    for (position, world) in worlds.iter().enumerate() {
         let goals = values(rules, &claim.condition, world)?;
-        let asked = match &claim.when {
+        let demanded = match &claim.when {
             Some(when) => Some(values(rules, when, world)?),
             None => None,
         };
-        waits.resize(goals.len(), false);
-        ever.resize(goals.len(), !claim.lasts);
+        pending.resize(goals.len(), false);
+        fails_in_loop.resize(goals.len(), !claim.lasts);
 
-        for (nth, is_there) in goals.iter().enumerate() {
+        for (index, is_reached) in goals.iter().enumerate() {
             // Without a `when` condition, the goal is demanded once, at the start.
-            let is_asked = asked.as_ref().map_or(at == 0, |asked| asked[nth]);
+            let is_demanded = demanded
+                .as_ref()
+                .map_or(position == 0, |demanded| demanded[index]);
             if claim.lasts {
-                waits[nth] |= is_asked;
-                ever[nth] |= at >= from && !is_there;
+                pending[index] |= is_demanded;
+                fails_in_loop[index] |= position >= loop_start && !is_reached;
             } else {
-                waits[nth] = !is_there && (waits[nth] || is_asked);
-                ever[nth] &= at < from || !is_there;
+                pending[index] = !is_reached && (pending[index] || is_demanded);
+                fails_in_loop[index] &= position < loop_start || !is_reached;
             }
         }
     }
 
-    let mut all = waits.into_iter().zip(ever);
-    Ok(all.position(|(waits, ever)| waits && ever))
+    let mut bindings = pending.into_iter().zip(fails_in_loop);
+    Ok(bindings.position(|(pending, fails_in_loop)| pending && fails_in_loop))
 }
 
 /// Returns whether a condition holds, for each binding of its quantified variables.

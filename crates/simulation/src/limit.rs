@@ -12,28 +12,28 @@ use protocol::value::ActorId;
 
 /// Returns the index of the limit that stops a run which has come to rest or repeats itself. `None`
 /// if the run would also end without limits.
-pub fn reached(stage: Stage<'_>, run: &Timeline) -> Option<usize> {
+pub fn reached(config: Stage<'_>, run: &Timeline) -> Option<usize> {
     // Where readers deliver messages, a run rests only because it waits for them.
-    if stage.drive.is_network() {
+    if config.drive.is_network() {
         return None;
     }
 
-    let rules = stage.rules;
+    let rules = config.rules;
     let idle: Vec<ActorId> = rules
         .cluster
         .actors()
         .filter(|actor| is_idle(run, *actor))
         .collect();
 
-    let fits = |trigger: &Trigger| {
-        stage.drive == Drive::Step || !matches!(trigger, Trigger::Action { by_hand: true, .. })
+    let is_allowed = |trigger: &Trigger| {
+        config.drive == Drive::Step || !matches!(trigger, Trigger::Action { by_hand: true, .. })
     };
-    let goes_on = |cluster: &Cluster| {
+    let can_continue = |cluster: &Cluster| {
         let rules = Rules { cluster, ..rules };
         idle.iter()
-            .any(|actor| matches!(run.world.next(rules, *actor, fits), Ok(Some(_))))
+            .any(|actor| matches!(run.world.next(rules, *actor, is_allowed), Ok(Some(_))))
     };
-    if goes_on(rules.cluster) || has_all_crashed(rules, run) {
+    if can_continue(rules.cluster) || has_all_crashed(rules, run) {
         return None;
     }
 
@@ -42,7 +42,7 @@ pub fn reached(stage: Stage<'_>, run: &Timeline) -> Option<usize> {
     let mut raised = rules.cluster.clone();
     (0..raised.limits.len()).find(|limit| {
         raised.limits[*limit] = raised.limits[*limit].saturating_mul(2).saturating_add(1);
-        goes_on(&raised)
+        can_continue(&raised)
     })
 }
 
@@ -59,11 +59,15 @@ fn has_all_crashed(rules: Rules<'_>, run: &Timeline) -> bool {
 /// Whether an actor takes no further steps. If the run repeats itself, an actor that could act
 /// would do so in every cycle.
 fn is_idle(run: &Timeline, actor: ActorId) -> bool {
-    let Some(from) = run.repeats_from else {
+    let Some(cycle_start_ms) = run.repeats_from else {
         return true;
     };
 
-    let repeated = run.events.iter().rev().take_while(|event| event.at > from);
+    let repeated = run
+        .events
+        .iter()
+        .rev()
+        .take_while(|event| event.at > cycle_start_ms);
     !repeated
         .into_iter()
         .any(|event| event.happened.actor == actor && !event.happened.lost)

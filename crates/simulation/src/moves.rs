@@ -89,30 +89,30 @@ impl Move {
             from,
             to,
             message,
-            past,
+            past: n_ahead,
             ..
         }
         | Move::Lose {
             from,
             to,
             message,
-            past,
+            past: n_ahead,
         }) = self
         else {
             return None;
         };
 
         let channel = message.channel(rules.program, *from, *to);
-        let is_it = |envelope: &&Envelope| envelope.message == *message;
+        let is_same_message = |envelope: &&Envelope| envelope.message == *message;
 
-        let mut all = world
+        let mut on_channel = world
             .flying
             .iter()
-            .filter(|it| it.channel(rules) == channel);
+            .filter(|other| other.channel(rules) == channel);
         if rules.program.keeps_order() {
-            all.nth(*past).filter(is_it)
+            on_channel.nth(*n_ahead).filter(is_same_message)
         } else {
-            all.find(is_it)
+            on_channel.find(is_same_message)
         }
     }
 
@@ -123,16 +123,16 @@ impl Move {
             Move::Receive {
                 to,
                 message,
-                again,
-                past,
+                again: keeps_copy,
+                past: n_ahead,
                 ..
             } => {
                 let envelope = self.envelope(rules, world)?;
                 let mut steps = Vec::new();
-                if *again {
+                if *keeps_copy {
                     steps.push(Step::Message(Fault::Duplicate, envelope.id));
                 }
-                if *past > 0 {
+                if *n_ahead > 0 {
                     let lost = before(rules, world, envelope);
                     steps.extend(lost.map(|lost| Step::Message(Fault::Drop, lost.id)));
                 }
@@ -153,8 +153,14 @@ impl Move {
             }
             Move::Handle(actor) if world.actors[*actor].inbox.is_empty() => return None,
             Move::Handle(actor) => vec![Step::Act(*actor)],
-            Move::Act(actor, ran, chosen) => {
-                let choice = choice(rules, world, *actor, *ran.first()?, chosen.as_ref())?;
+            Move::Act(actor, rule_indices, argument) => {
+                let choice = choice(
+                    rules,
+                    world,
+                    *actor,
+                    *rule_indices.first()?,
+                    argument.as_ref(),
+                )?;
                 vec![Step::Do(*actor, choice)]
             }
             Move::Crash(actor) => vec![Step::Actor(Fault::Kill, *actor)],
@@ -190,11 +196,11 @@ pub fn replay(
     moves: &[Move],
     drive: Drive,
 ) -> Result<Vec<Step>, usize> {
-    let mut all = Vec::new();
-    for (nth, one) in moves.iter().enumerate() {
-        all.extend(steps(rules, world, one, drive).map_err(|Impossible| nth)?);
+    let mut all_steps = Vec::new();
+    for (index, mv) in moves.iter().enumerate() {
+        all_steps.extend(steps(rules, world, mv, drive).map_err(|Impossible| index)?);
     }
-    Ok(all)
+    Ok(all_steps)
 }
 
 /// Applies one move, and returns the steps that it consists of.
@@ -205,23 +211,23 @@ pub fn replay(
 pub fn steps(
     rules: Rules<'_>,
     world: &mut World,
-    one: &Move,
+    mv: &Move,
     drive: Drive,
 ) -> Result<Vec<Step>, Impossible> {
-    let first = one.steps(rules, world).ok_or(Impossible)?;
-    let mut all = take(rules, world, drive, one.actor(), first)?.ok_or(Impossible)?;
+    let own_steps = mv.steps(rules, world).ok_or(Impossible)?;
+    let mut all_steps = take(rules, world, drive, mv.actor(), own_steps)?.ok_or(Impossible)?;
 
     // Messages that do not wait for a reader arrive instantly, in the order of sending.
     for _ in 0..ARRIVALS_MAX {
-        let is_at_once = |flying: &&Envelope| drive.is_at_once(flying.message.name);
-        let Some(next) = world.flying.iter().find(is_at_once) else {
+        let is_instant = |flying: &&Envelope| drive.is_at_once(flying.message.name);
+        let Some(next) = world.flying.iter().find(is_instant) else {
             break;
         };
 
-        let arrives = vec![Step::Deliver(next.id)];
-        all.extend(take(rules, world, drive, next.to, arrives)?.ok_or(Impossible)?);
+        let delivery = vec![Step::Deliver(next.id)];
+        all_steps.extend(take(rules, world, drive, next.to, delivery)?.ok_or(Impossible)?);
     }
-    Ok(all)
+    Ok(all_steps)
 }
 
 /// Applies steps of an actor, and then those that it takes automatically. Returns all of them, or
@@ -234,11 +240,11 @@ pub(crate) fn take(
     mut steps: Vec<Step>,
 ) -> Computed<Option<Vec<Step>>> {
     for step in &steps {
-        let Some(happened) = world.apply(rules, *step)? else {
+        let Some(outcome) = world.apply(rules, *step)? else {
             return Ok(None);
         };
 
-        if let Some(register) = happened.begins(rules) {
+        if let Some(register) = outcome.begins(rules) {
             world.actors[actor].settle_on(register);
         }
     }
@@ -261,12 +267,14 @@ fn choice(
     world: &World,
     actor: ActorId,
     rule: u8,
-    chosen: Option<&Value>,
+    argument: Option<&Value>,
 ) -> Option<Choice> {
     let rule = usize::from(rule);
-    let all = world.acting(rules, actor).parameters(rule).ok()?;
-    let nth = all.iter().position(|locals| locals.first() == chosen)?;
-    Some(Choice { rule, nth })
+    let arguments = world.acting(rules, actor).parameters(rule).ok()?;
+    let index = arguments
+        .iter()
+        .position(|locals| locals.first() == argument)?;
+    Some(Choice { rule, nth: index })
 }
 
 /// Returns the same run, but with duplicates only of those messages that do arrive again. Falls
@@ -274,14 +282,17 @@ fn choice(
 pub fn with_few_copies(rules: Rules<'_>, start: &World, drive: Drive, moves: &[Move]) -> Vec<Move> {
     // Start without any duplicates, and restore one whenever the replay misses a message.
     let mut fewer = moves.to_vec();
-    for one in &mut fewer {
-        if let Move::Receive { again, .. } = one {
-            *again = false;
+    for mv in &mut fewer {
+        if let Move::Receive {
+            again: keeps_copy, ..
+        } = mv
+        {
+            *keeps_copy = false;
         }
     }
 
-    while let Err(nth) = replay(rules, &mut start.clone(), &fewer, drive) {
-        let (before, rest) = fewer.split_at_mut(nth);
+    while let Err(index) = replay(rules, &mut start.clone(), &fewer, drive) {
+        let (before, rest) = fewer.split_at_mut(index);
         let Move::Receive {
             from, to, message, ..
         } = &rest[0]
@@ -290,19 +301,23 @@ pub fn with_few_copies(rules: Rules<'_>, start: &World, drive: Drive, moves: &[M
         };
 
         // The missing message was delivered earlier, so that delivery has to leave a copy.
-        let earlier = before.iter_mut().rev().find_map(|one| match one {
+        let earlier = before.iter_mut().rev().find_map(|mv| match mv {
             Move::Receive {
-                from: a,
-                to: b,
-                message: same,
-                again,
+                from: earlier_from,
+                to: earlier_to,
+                message: earlier_message,
+                again: keeps_copy,
                 ..
-            } if (&*a, &*b, &*same) == (from, to, message) && !*again => Some(again),
+            } if (&*earlier_from, &*earlier_to, &*earlier_message) == (from, to, message)
+                && !*keeps_copy =>
+            {
+                Some(keeps_copy)
+            }
             _ => None,
         });
 
         match earlier {
-            Some(again) => *again = true,
+            Some(keeps_copy) => *keeps_copy = true,
             None => return moves.to_vec(),
         }
     }
@@ -320,26 +335,31 @@ pub fn written(rules: Rules<'_>, start: &World, drive: Drive, moves: &[Move]) ->
     let mut world = start.clone();
     let mut numbers = Vec::new();
 
-    for one in moves {
-        let actor = one.actor();
-        let (which, kind) = match one {
+    for mv in moves {
+        let actor = mv.actor();
+        let (operand, kind) = match mv {
             Move::Receive { .. } | Move::Lose { .. } => {
-                let id = one.envelope(rules, &world)?.id;
-                let at = world.flying.iter().position(|flying| flying.id == id)?;
-                let at = u32::try_from(at).ok().filter(|at| *at < AGAIN)?;
+                let id = mv.envelope(rules, &world)?.id;
+                let position = world.flying.iter().position(|flying| flying.id == id)?;
+                let position = u32::try_from(position)
+                    .ok()
+                    .filter(|position| *position < AGAIN)?;
 
-                let fate = match one {
+                let fate = match mv {
                     Move::Receive { again, .. } => u32::from(*again),
                     _ => 2,
                 };
-                (at + fate * AGAIN, 0)
+                (position + fate * AGAIN, 0)
             }
 
-            Move::Act(_, ran, chosen) => {
-                let rule = *ran.first()?;
-                let choice = choice(rules, &world, actor, rule, chosen.as_ref())?;
-                let nth = u32::try_from(choice.nth).ok()?;
-                ((nth * 256 + u32::from(actor.0)) * 256 + u32::from(rule), 1)
+            Move::Act(_, rule_indices, argument) => {
+                let rule = *rule_indices.first()?;
+                let choice = choice(rules, &world, actor, rule, argument.as_ref())?;
+                let argument_index = u32::try_from(choice.nth).ok()?;
+                (
+                    (argument_index * 256 + u32::from(actor.0)) * 256 + u32::from(rule),
+                    1,
+                )
             }
 
             Move::Crash(_) => (actor.0.into(), 2),
@@ -347,9 +367,9 @@ pub fn written(rules: Rules<'_>, start: &World, drive: Drive, moves: &[Move]) ->
             Move::CrashAndRestart(_) => (actor.0.into(), 4),
             Move::Handle(_) => (actor.0.into(), 5),
         };
-        numbers.push(which * KINDS + kind);
+        numbers.push(operand * KINDS + kind);
 
-        steps(rules, &mut world, one, drive).ok()?;
+        steps(rules, &mut world, mv, drive).ok()?;
     }
     Some(numbers)
 }
@@ -361,15 +381,15 @@ pub fn read(rules: Rules<'_>, start: &World, drive: Drive, numbers: &[u32]) -> O
     let mut moves = Vec::new();
 
     for number in numbers {
-        let one = read_one(rules, &world, number / KINDS, number % KINDS)?;
-        steps(rules, &mut world, &one, drive).ok()?;
-        moves.push(one);
+        let mv = read_one(rules, &world, number / KINDS, number % KINDS)?;
+        steps(rules, &mut world, &mv, drive).ok()?;
+        moves.push(mv);
     }
     Some(moves)
 }
 
 /// Decodes one move. The numbers come from a file, so every index is checked against `world`.
-fn read_one(rules: Rules<'_>, world: &World, which: u32, kind: u32) -> Option<Move> {
+fn read_one(rules: Rules<'_>, world: &World, operand: u32, kind: u32) -> Option<Move> {
     let actor = |number: u32| {
         let number = u8::try_from(number).ok()?;
         (number < rules.cluster.size()).then_some(ActorId(number))
@@ -378,8 +398,8 @@ fn read_one(rules: Rules<'_>, world: &World, which: u32, kind: u32) -> Option<Mo
     Some(match kind {
         // A message: `fate * 65,536 + index`.
         0 => {
-            let envelope = world.flying.get((which % AGAIN) as usize)?;
-            let past = if rules.program.keeps_order() {
+            let envelope = world.flying.get((operand % AGAIN) as usize)?;
+            let n_ahead = if rules.program.keeps_order() {
                 before(rules, world, envelope).count()
             } else {
                 0
@@ -389,38 +409,38 @@ fn read_one(rules: Rules<'_>, world: &World, which: u32, kind: u32) -> Option<Mo
                 from, to, message, ..
             } = envelope.clone();
 
-            match which / AGAIN {
+            match operand / AGAIN {
                 2 => Move::Lose {
                     from,
                     to,
                     message,
-                    past,
+                    past: n_ahead,
                 },
-                again => Move::Receive {
+                fate => Move::Receive {
                     from,
                     to,
                     message,
-                    again: again == 1,
-                    past,
+                    again: fate == 1,
+                    past: n_ahead,
                 },
             }
         }
 
         // An action: `argument * 65,536 + actor * 256 + rule`.
         1 => {
-            let actor = actor(which / 256 % 256)?;
-            let rule = u8::try_from(which % 256).ok()?;
+            let actor = actor(operand / 256 % 256)?;
+            let rule = u8::try_from(operand % 256).ok()?;
             rules.role(actor).rules.get(usize::from(rule))?;
 
-            let all = world.acting(rules, actor).parameters(rule.into()).ok()?;
-            let chosen = all.get((which / 65_536) as usize)?.first().cloned();
-            Move::Act(actor, vec![rule], chosen)
+            let arguments = world.acting(rules, actor).parameters(rule.into()).ok()?;
+            let argument = arguments.get((operand / 65_536) as usize)?.first().cloned();
+            Move::Act(actor, vec![rule], argument)
         }
 
         // For the remaining kinds, the operand is the actor.
-        2 => Move::Crash(actor(which)?),
-        3 => Move::Restart(actor(which)?),
-        4 => Move::CrashAndRestart(actor(which)?),
-        _ => Move::Handle(actor(which)?),
+        2 => Move::Crash(actor(operand)?),
+        3 => Move::Restart(actor(operand)?),
+        4 => Move::CrashAndRestart(actor(operand)?),
+        _ => Move::Handle(actor(operand)?),
     })
 }

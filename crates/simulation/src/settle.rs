@@ -38,7 +38,7 @@ impl Drive {
 
     /// Whether a message arrives instantly, because readers deliver only other kinds.
     pub fn is_at_once(self, message: MessageId) -> bool {
-        matches!(self, Drive::Network(waits) if waits >> message.0 & 1 == 0)
+        matches!(self, Drive::Network(manual_mask) if manual_mask >> message.0 & 1 == 0)
     }
 }
 
@@ -67,13 +67,13 @@ pub fn settle<W, N>(
     rules: Rules<'_>,
     actor: ActorId,
     world: &mut W,
-    next: impl Fn(&W) -> Computed<Option<N>>,
-    mut act: impl FnMut(&mut W, N) -> Computed<()>,
+    find_next: impl Fn(&W) -> Computed<Option<N>>,
+    mut perform: impl FnMut(&mut W, N) -> Computed<()>,
 ) -> Computed<()> {
-    let mut acts = 0;
-    while let Some(what) = next(world)? {
-        acts += 1;
-        if acts > ACTS_MAX {
+    let mut n_acts = 0;
+    while let Some(activity) = find_next(world)? {
+        n_acts += 1;
+        if n_acts > ACTS_MAX {
             let role = rules.role(actor);
             return Err(RuntimeError {
                 message: format!("{} {RESTLESS}", with_article(&role.name)),
@@ -81,7 +81,7 @@ pub fn settle<W, N>(
             });
         }
 
-        act(world, what)?;
+        perform(world, activity)?;
     }
     Ok(())
 }

@@ -132,10 +132,10 @@ struct Queue {
 
 impl Queue {
     /// Adds an event, and returns its key.
-    fn add(&mut self, at: u32, due: Due) -> (u32, u32) {
-        let key = (at, self.sequence);
+    fn add(&mut self, time_ms: u32, event: Due) -> (u32, u32) {
+        let key = (time_ms, self.sequence);
         self.sequence += 1;
-        self.all.insert(key, due);
+        self.all.insert(key, event);
         key
     }
 }
@@ -160,18 +160,18 @@ pub enum Until {
 /// # Errors
 ///
 /// Fails if a rule causes a runtime error, or the run exceeds its limits.
-pub fn play(stage: Stage<'_>, clicks: &[Click], until: Until) -> Computed<Timeline> {
-    let mut timeline = Timeline::open(stage)?;
-    timeline.play(stage, clicks, until)?;
+pub fn play(config: Stage<'_>, clicks: &[Click], until: Until) -> Computed<Timeline> {
+    let mut timeline = Timeline::open(config)?;
+    timeline.play(config, clicks, until)?;
     Ok(timeline)
 }
 
 impl Timeline {
     /// Starts a run at time 0, before any click.
-    pub fn open(stage: Stage<'_>) -> Computed<Timeline> {
+    pub fn open(config: Stage<'_>) -> Computed<Timeline> {
         let mut timeline = Timeline {
             now: 0,
-            world: stage.opening.clone(),
+            world: config.opening.clone(),
             events: Vec::new(),
             flights: BTreeMap::new(),
             latest: BTreeMap::new(),
@@ -180,34 +180,34 @@ impl Timeline {
             waits: Waits::none(),
             seen: BTreeMap::new(),
             repeats_from: None,
-            is_told: stage.told.is_some(),
+            is_told: config.told.is_some(),
         };
 
         // The world may open with messages in flight.
-        for nth in 0..stage.opening.flying.len() {
-            timeline.depart(stage, nth);
+        for index in 0..config.opening.flying.len() {
+            timeline.depart(config, index);
         }
 
-        for actor in stage.rules.cluster.actors() {
-            timeline.begin(stage, actor)?;
-            timeline.settle(stage, actor)?;
+        for actor in config.rules.cluster.actors() {
+            timeline.begin(config, actor)?;
+            timeline.settle(config, actor)?;
         }
-        timeline.arrive(stage)?;
+        timeline.arrive(config)?;
         Ok(timeline)
     }
 
     /// Picks an actor's open initial values at random, if the run is configured that way.
-    fn begin(&mut self, stage: Stage<'_>, actor: ActorId) -> Computed<()> {
-        if !stage.is_varied || self.is_told {
+    fn begin(&mut self, config: Stage<'_>, actor: ActorId) -> Computed<()> {
+        if !config.is_varied || self.is_told {
             return Ok(());
         }
 
         let state = self.world.actors[actor].clone();
-        for (_, rule) in state.beginnings(stage.rules, actor) {
-            let values = self.world.acting(stage.rules, actor).parameters(rule)?;
+        for (_, rule) in state.beginnings(config.rules, actor) {
+            let values = self.world.acting(config.rules, actor).parameters(rule)?;
             let count = values.len();
-            let nth = stage.timing.chosen(actor, rule, 0, count);
-            self.apply(stage, Step::Do(actor, Choice { rule, nth }))?;
+            let index = config.timing.chosen(actor, rule, 0, count);
+            self.apply(config, Step::Do(actor, Choice { rule, nth: index }))?;
         }
         Ok(())
     }
@@ -215,61 +215,66 @@ impl Timeline {
     /// Plays the story's clicks and then the given ones on a run that has just started, and
     /// continues after the last. After an error, the timeline holds everything that happened before
     /// it.
-    pub fn play(&mut self, stage: Stage<'_>, clicks: &[Click], until: Until) -> Computed<()> {
+    pub fn play(&mut self, config: Stage<'_>, clicks: &[Click], until: Until) -> Computed<()> {
         // The reader's first click cuts the story short.
-        let leaves = clicks.first().map_or(RUN_MS_MAX, |click| click.at);
-        let story = stage.told.map_or(&[][..], |told| told.before(leaves));
+        let leave_ms = clicks.first().map_or(RUN_MS_MAX, |click| click.at);
+        let story = config
+            .told
+            .map_or(&[][..], |schedule| schedule.before(leave_ms));
 
-        for (nth, click) in story.iter().chain(clicks).enumerate() {
+        for (index, click) in story.iter().chain(clicks).enumerate() {
             if matches!(until, Until::Time(time) if click.at > time) {
-                return self.run(stage, until);
+                return self.run(config, until);
             }
 
-            self.run(stage, Until::Time(click.at))?;
-            if !self.click(stage, click.act)? && nth >= story.len() {
-                self.idle.push(nth - story.len());
+            self.run(config, Until::Time(click.at))?;
+            if !self.click(config, click.act)? && index >= story.len() {
+                self.idle.push(index - story.len());
             }
         }
 
-        self.run_out(stage, until)
+        self.run_out(config, until)
     }
 
     /// Processes pending events. Does not look for cycles, because a later click may break them.
-    pub fn run(&mut self, stage: Stage<'_>, until: Until) -> Computed<()> {
-        self.go_on(stage, until, false)
+    pub fn run(&mut self, config: Stage<'_>, until: Until) -> Computed<()> {
+        self.go_on(config, until, false)
     }
 
     /// Processes pending events after the last click, and stops if the run returns to an earlier
     /// state.
-    pub fn run_out(&mut self, stage: Stage<'_>, until: Until) -> Computed<()> {
+    pub fn run_out(&mut self, config: Stage<'_>, until: Until) -> Computed<()> {
         self.seen.clear();
-        self.go_on(stage, until, true)
+        self.go_on(config, until, true)
     }
 
-    fn go_on(&mut self, stage: Stage<'_>, until: Until, is_last: bool) -> Computed<()> {
+    fn go_on(&mut self, config: Stage<'_>, until: Until, stops_at_cycle: bool) -> Computed<()> {
         self.repeats_from = None;
 
-        while let Some((&(at, sequence), &due)) = self.queue.all.first_key_value() {
-            if is_last {
-                self.repeats_from = self.was_here_at(stage);
+        while let Some((&(time_ms, sequence), &event)) = self.queue.all.first_key_value() {
+            if stops_at_cycle {
+                self.repeats_from = self.was_here_at(config);
             }
 
-            let is_later = matches!(until, Until::Time(time) if at > time);
+            let is_later = matches!(until, Until::Time(time) if time_ms > time);
             if is_later || self.repeats_from.is_some() {
                 break;
             }
-            self.check_length(at)?;
+            self.check_length(time_ms)?;
 
-            self.queue.all.remove(&(at, sequence));
-            self.now = at;
-            let step = match due {
+            self.queue.all.remove(&(time_ms, sequence));
+            self.now = time_ms;
+            let step = match event {
                 Due::Arrives(envelope) => Step::Deliver(envelope),
                 Due::Waited(actor, rule) => {
-                    let nth = self.waits.end(actor, rule).map_or(0, |(nth, _)| nth);
-                    Step::Do(actor, self.by_chance(stage, actor, rule, nth)?)
+                    let timer_index = self
+                        .waits
+                        .end(actor, rule)
+                        .map_or(0, |(timer_index, _)| timer_index);
+                    Step::Do(actor, self.by_chance(config, actor, rule, timer_index)?)
                 }
             };
-            self.happen(stage, step)?;
+            self.happen(config, step)?;
         }
 
         if let Until::Time(time) = until {
@@ -279,8 +284,8 @@ impl Timeline {
     }
 
     /// Fails if continuing the run at this time would exceed one of its limits.
-    fn check_length(&self, at: u32) -> Computed<()> {
-        let past = if at > RUN_MS_MAX {
+    fn check_length(&self, time_ms: u32) -> Computed<()> {
+        let exceeded = if time_ms > RUN_MS_MAX {
             format!("{} s", RUN_MS_MAX / 1000)
         } else if self.events.len() > EVENTS_MAX {
             format!("{EVENTS_MAX} events")
@@ -291,7 +296,7 @@ impl Timeline {
         };
 
         Err(RuntimeError {
-            message: format!("the run still goes on after {past}"),
+            message: format!("the run still goes on after {exceeded}"),
             range: 0..0,
         })
     }
@@ -300,18 +305,21 @@ impl Timeline {
     /// provided that all running timers started and all messages in flight were sent after it. A
     /// rule depends only on its actor's registers and on the message, so from here on the run
     /// repeats itself, except for its timing.
-    fn was_here_at(&mut self, stage: Stage<'_>) -> Option<u32> {
+    fn was_here_at(&mut self, config: Stage<'_>) -> Option<u32> {
         // Only runs with a running timer are checked for cycles.
         self.waits.all().next()?;
 
         let now = self.events.last().map_or(0, |event| event.at);
-        let moment = hash_of(&self.world, stage.rules.program.keeps_order());
-        let first = *self.seen.entry(moment).or_insert(now);
+        let state_hash = hash_of(&self.world, config.rules.program.keeps_order());
+        let first_ms = *self.seen.entry(state_hash).or_insert(now);
 
         let mut flying = self.world.flying.iter();
-        let is_new = self.waits.all().all(|(_, begun)| *begun > first)
-            && flying.all(|envelope| self.flights[&envelope.id].0 > first);
-        is_new.then_some(first)
+        let is_all_renewed = self
+            .waits
+            .all()
+            .all(|(_, started_ms)| *started_ms > first_ms)
+            && flying.all(|envelope| self.flights[&envelope.id].0 > first_ms);
+        is_all_renewed.then_some(first_ms)
     }
 
     /// Whether no message is in flight and no timer is running.
@@ -320,31 +328,31 @@ impl Timeline {
     }
 
     /// Applies a click. Returns `false` if it has no effect.
-    pub fn click(&mut self, stage: Stage<'_>, act: Act) -> Computed<bool> {
-        let step = match act {
+    pub fn click(&mut self, config: Stage<'_>, action: Act) -> Computed<bool> {
+        let step = match action {
             Act::Actor(fault, actor) => Some(Step::Actor(fault, actor)),
-            Act::Message(fault, from, to, nth) => {
-                let id = self.under_way(from, to, nth);
+            Act::Message(fault, from, to, sequence) => {
+                let id = self.under_way(from, to, sequence);
                 id.map(|id| Step::Message(fault, id))
             }
-            Act::Deliver(from, to, nth) => {
-                let id = self.under_way(from, to, nth);
+            Act::Deliver(from, to, sequence) => {
+                let id = self.under_way(from, to, sequence);
                 id.inspect(|id| self.stop(*id)).map(Step::Deliver)
             }
             Act::Do(actor, choice) => Some(Step::Do(actor, choice)),
-            Act::Act(actor) => self.could(stage, actor)?.map(|next| next.step_of(actor)),
-            Act::Leave(_) => return self.leave(stage),
+            Act::Act(actor) => self.could(config, actor)?.map(|next| next.step_of(actor)),
+            Act::Leave(_) => return self.leave(config),
         };
 
         match step {
-            Some(step) => self.happen(stage, step),
+            Some(step) => self.happen(config, step),
             None => Ok(false),
         }
     }
 
     /// Leaves the story. Messages in flight arrive soon, without a jump in the picture: one that
     /// the page has drawn half-way continues from there.
-    fn leave(&mut self, stage: Stage<'_>) -> Computed<bool> {
+    fn leave(&mut self, config: Stage<'_>) -> Computed<bool> {
         if !std::mem::replace(&mut self.is_told, false) {
             return Ok(false);
         }
@@ -352,65 +360,70 @@ impl Timeline {
         // During a story the queue holds only arrivals, so clearing it loses no timers.
         self.queue.all.clear();
         self.latest.clear();
-        if stage.drive.is_network() {
-            for (_, arrives) in self.flights.values_mut() {
-                *arrives = RUN_MS_MAX;
+        if config.drive.is_network() {
+            for (_, arrival_ms) in self.flights.values_mut() {
+                *arrival_ms = RUN_MS_MAX;
             }
         } else {
-            self.arrive_soon(stage.rules);
+            self.arrive_soon(config.rules);
         }
 
-        for actor in stage.rules.cluster.actors() {
-            self.settle(stage, actor)?;
+        for actor in config.rules.cluster.actors() {
+            self.settle(config, actor)?;
         }
-        self.arrive(stage)?;
+        self.arrive(config)?;
         Ok(true)
     }
 
     /// Reschedules the messages in flight to arrive soon, but not before a reader has seen them.
     fn arrive_soon(&mut self, rules: Rules<'_>) {
-        for envelope in self.world.flying.iter().filter(|one| !one.is_held) {
-            let (left, planned) = self.flights[&envelope.id];
-            let soon = (left + TRAVEL_MS).max(self.now + TRAVEL_MS / 2);
-            let mut arrives = planned.min(soon);
+        for envelope in self.world.flying.iter().filter(|flying| !flying.is_held) {
+            let (sent_ms, planned) = self.flights[&envelope.id];
+            let soon = (sent_ms + TRAVEL_MS).max(self.now + TRAVEL_MS / 2);
+            let mut arrival_ms = planned.min(soon);
 
             if rules.program.keeps_order() {
                 let latest = self.latest.entry(envelope.channel(rules)).or_default();
-                arrives = arrives.max(*latest);
-                *latest = arrives;
+                arrival_ms = arrival_ms.max(*latest);
+                *latest = arrival_ms;
             }
 
-            self.flights.insert(envelope.id, (left, arrives));
-            self.queue.add(arrives, Due::Arrives(envelope.id));
+            self.flights.insert(envelope.id, (sent_ms, arrival_ms));
+            self.queue.add(arrival_ms, Due::Arrives(envelope.id));
         }
     }
 
     /// Finds the message with this sender, receiver and sequence number, if it is in flight.
-    fn under_way(&self, from: ActorId, to: ActorId, nth: u32) -> Option<EnvelopeId> {
-        let is_it = |flying: &&Envelope| (flying.from, flying.to, flying.nth) == (from, to, nth);
-        self.world.flying.iter().find(is_it).map(|flying| flying.id)
+    fn under_way(&self, from: ActorId, to: ActorId, sequence: u32) -> Option<EnvelopeId> {
+        let is_match =
+            |flying: &&Envelope| (flying.from, flying.to, flying.nth) == (from, to, sequence);
+        self.world
+            .flying
+            .iter()
+            .find(is_match)
+            .map(|flying| flying.id)
     }
 
     /// Returns what an actor would do if it were clicked now. With [`Drive::Step`], a click can
     /// also start a timed action, once no message from or to the actor is in flight.
-    pub fn could(&self, stage: Stage<'_>, actor: ActorId) -> Computed<Option<Next>> {
+    pub fn could(&self, config: Stage<'_>, actor: ActorId) -> Computed<Option<Next>> {
         let concerns = |envelope: &Envelope| envelope.from == actor || envelope.to == actor;
         let inboxes = self.world.actors.iter().flat_map(|actor| &actor.inbox);
         let is_quiet = !self.world.flying.iter().chain(inboxes).any(concerns);
 
-        self.world.next(stage.rules, actor, |trigger| {
-            starts_by_click(stage.drive, trigger, is_quiet)
+        self.world.next(config.rules, actor, |trigger| {
+            starts_by_click(config.drive, trigger, is_quiet)
         })
     }
 
     /// Returns the options that a reader has when clicking an actor now.
-    pub fn offers(&self, stage: Stage<'_>, actor: ActorId) -> Computed<Vec<Act>> {
-        let next = self.could(stage, actor)?;
-        let all = self.world.offers(stage.rules, actor, next)?;
-        let is_only = all.len() == 1;
-        let role = stage.rules.role(actor);
+    pub fn offers(&self, config: Stage<'_>, actor: ActorId) -> Computed<Vec<Act>> {
+        let next = self.could(config, actor)?;
+        let options = self.world.offers(config.rules, actor, next)?;
+        let is_only = options.len() == 1;
+        let role = config.rules.role(actor);
 
-        Ok(all
+        Ok(options
             .into_iter()
             .map(|next| match next {
                 Next::Action(choice) if !is_only || role.rules[choice.rule].begins().is_some() => {
@@ -425,52 +438,54 @@ impl Timeline {
     /// is picked at random.
     fn by_chance(
         &self,
-        stage: Stage<'_>,
+        config: Stage<'_>,
         actor: ActorId,
         rule: usize,
-        nth: u32,
+        timer_index: u32,
     ) -> Computed<Choice> {
-        let role = stage.rules.role(actor);
+        let role = config.rules.role(actor);
         if role.rules[rule].choices().is_none() {
             return Ok(Choice::only(rule));
         }
 
-        let mut all = self.world.acting(stage.rules, actor).enabled()?;
-        all.retain(|choice| choice.rule == rule);
+        let mut choices = self.world.acting(config.rules, actor).enabled()?;
+        choices.retain(|choice| choice.rule == rule);
 
-        let chosen = stage.timing.chosen(actor, rule, nth, all.len());
-        Ok(all.get(chosen).copied().unwrap_or(Choice::only(rule)))
+        let chosen = config
+            .timing
+            .chosen(actor, rule, timer_index, choices.len());
+        Ok(choices.get(chosen).copied().unwrap_or(Choice::only(rule)))
     }
 
     /// Applies a step and its immediate consequences. Returns `false` if the step is impossible.
-    fn happen(&mut self, stage: Stage<'_>, step: Step) -> Computed<bool> {
-        if !self.apply(stage, step)? {
+    fn happen(&mut self, config: Stage<'_>, step: Step) -> Computed<bool> {
+        if !self.apply(config, step)? {
             return Ok(false);
         }
 
         if let Some(event) = self.events.last() {
-            self.settle(stage, event.happened.actor)?;
-            self.arrive(stage)?;
+            self.settle(config, event.happened.actor)?;
+            self.arrive(config)?;
         }
         Ok(true)
     }
 
     /// With [`Drive::Network`], delivers the messages that do not wait for readers, in the order of
     /// sending.
-    fn arrive(&mut self, stage: Stage<'_>) -> Computed<()> {
+    fn arrive(&mut self, config: Stage<'_>) -> Computed<()> {
         if self.is_told {
             return Ok(());
         }
 
-        let is_at_once = |flying: &&Envelope| stage.drive.is_at_once(flying.message.name);
+        let is_instant = |flying: &&Envelope| config.drive.is_at_once(flying.message.name);
         for _ in 0..ARRIVALS_MAX {
-            let Some(next) = self.world.flying.iter().find(is_at_once) else {
+            let Some(next) = self.world.flying.iter().find(is_instant) else {
                 return Ok(());
             };
 
             let to = next.to;
-            self.apply(stage, Step::Deliver(next.id))?;
-            self.settle(stage, to)?;
+            self.apply(config, Step::Deliver(next.id))?;
+            self.settle(config, to)?;
         }
 
         let message = "messages never stop arriving: let some of them wait for readers";
@@ -482,8 +497,8 @@ impl Timeline {
 
     /// Applies one step, updates the queue and records the event. Returns `false` if the step is
     /// impossible.
-    fn apply(&mut self, stage: Stage<'_>, step: Step) -> Computed<bool> {
-        let Some(happened) = self.world.apply(stage.rules, step)? else {
+    fn apply(&mut self, config: Stage<'_>, step: Step) -> Computed<bool> {
+        let Some(outcome) = self.world.apply(config.rules, step)? else {
             return Ok(false);
         };
 
@@ -495,36 +510,36 @@ impl Timeline {
         }
 
         // An initial value that is chosen before the scene opens is final.
-        if !stage.has_waits
-            && let Some(register) = happened.begins(stage.rules)
+        if !config.has_waits
+            && let Some(register) = outcome.begins(config.rules)
         {
-            self.world.actors[happened.actor].settle_on(register);
+            self.world.actors[outcome.actor].settle_on(register);
         }
 
-        for rule in &happened.resets {
-            if let Some((_, (due, _))) = self.waits.end(happened.actor, *rule) {
-                self.queue.all.remove(&due);
+        for rule in &outcome.resets {
+            if let Some((_, (key, _))) = self.waits.end(outcome.actor, *rule) {
+                self.queue.all.remove(&key);
             }
         }
 
-        for id in &happened.sent {
+        for id in &outcome.sent {
             // Messages in flight are stored in the order in which they were sent.
             let flying = &self.world.flying;
-            let at = flying.binary_search_by_key(id, |envelope| envelope.id);
-            self.depart(stage, at.expect("what was sent is under way"));
+            let index = flying.binary_search_by_key(id, |envelope| envelope.id);
+            self.depart(config, index.expect("what was sent is under way"));
         }
 
         self.events.push(Event {
             at: self.now,
             step,
-            happened,
+            happened: outcome,
         });
         Ok(true)
     }
 
     /// Removes the arrival of a message from the queue.
     fn stop(&mut self, id: EnvelopeId) {
-        self.queue.all.retain(|_, due| *due != Due::Arrives(id));
+        self.queue.all.retain(|_, event| *event != Due::Arrives(id));
     }
 
     /// With an automatic drive, lets an actor act after a step until it can do nothing more, and
@@ -532,65 +547,73 @@ impl Timeline {
     /// are updated too. No other actor can have become enabled, because all other rules read only
     /// their own actor's registers. Before a scene opens, an actor with open initial values does
     /// nothing.
-    fn settle(&mut self, stage: Stage<'_>, actor: ActorId) -> Computed<()> {
+    fn settle(&mut self, config: Stage<'_>, actor: ActorId) -> Computed<()> {
         let is_open = !self.world.actors[actor].open.is_empty();
-        if stage.drive == Drive::Step || self.is_told || (is_open && !stage.has_waits) {
+        if config.drive == Drive::Step || self.is_told || (is_open && !config.has_waits) {
             return Ok(());
         }
 
         settle(
-            stage.rules,
+            config.rules,
             actor,
             self,
-            |timeline| timeline.world.next(stage.rules, actor, is_immediate),
-            |timeline, next| timeline.apply(stage, next.step_of(actor)).map(drop),
+            |timeline| timeline.world.next(config.rules, actor, is_immediate),
+            |timeline, next| timeline.apply(config, next.step_of(actor)).map(drop),
         )?;
 
         // Settling has evaluated all its guards, so skipping this hides no error in them.
-        if stage.rules.role(actor).rules.iter().any(waits_for_time) {
-            self.wait(stage, actor)?;
+        if config.rules.role(actor).rules.iter().any(waits_for_time) {
+            self.wait(config, actor)?;
         }
 
-        for other in stage.rules.cluster.actors() {
-            if other != actor && stage.rules.role(other).looks() {
-                self.wait(stage, other)?;
+        for other in config.rules.cluster.actors() {
+            if other != actor && config.rules.role(other).looks() {
+                self.wait(config, other)?;
             }
         }
         Ok(())
     }
 
-    fn wait(&mut self, stage: Stage<'_>, actor: ActorId) -> Computed<()> {
-        if !stage.has_waits || stage.drive.is_network() {
+    fn wait(&mut self, config: Stage<'_>, actor: ActorId) -> Computed<()> {
+        if !config.has_waits || config.drive.is_network() {
             return Ok(());
         }
 
         let now = self.now;
         let queue = &mut self.queue;
-        let begin = |wait: Wait| {
-            let (least, most) = wait.bounds;
-            let time = stage.timing.wait(actor, wait.rule, wait.nth, least, most);
-            (queue.add(now + time, Due::Waited(actor, wait.rule)), now)
+        let start_timer = |timer: Wait| {
+            let (min_ms, max_ms) = timer.bounds;
+            let duration_ms = config
+                .timing
+                .wait(actor, timer.rule, timer.nth, min_ms, max_ms);
+            (
+                queue.add(now + duration_ms, Due::Waited(actor, timer.rule)),
+                now,
+            )
         };
-        let ended = self.waits.update(stage.rules, &self.world, actor, begin)?;
+        let cancelled = self
+            .waits
+            .update(config.rules, &self.world, actor, start_timer)?;
 
-        for (due, _) in ended {
-            self.queue.all.remove(&due);
+        for (key, _) in cancelled {
+            self.queue.all.remove(&key);
         }
         Ok(())
     }
 
     /// Records the flight of the message at `index` among those in flight, and schedules its
     /// arrival.
-    fn depart(&mut self, stage: Stage<'_>, nth: usize) {
-        let envelope = &self.world.flying[nth];
-        let arrives = self.arrival(stage, envelope);
-        let at = arrives.unwrap_or(RUN_MS_MAX);
-        self.flights.insert(envelope.id, (self.now, at));
+    fn depart(&mut self, config: Stage<'_>, index: usize) {
+        let envelope = &self.world.flying[index];
+        let arrival = self.arrival(config, envelope);
+        let arrival_ms = arrival.unwrap_or(RUN_MS_MAX);
+        self.flights.insert(envelope.id, (self.now, arrival_ms));
 
-        if arrives.is_some() {
-            self.queue.add(at, Due::Arrives(envelope.id));
-            if stage.rules.program.keeps_order() {
-                self.latest.insert(envelope.channel(stage.rules), at);
+        if arrival.is_some() {
+            self.queue.add(arrival_ms, Due::Arrives(envelope.id));
+            if config.rules.program.keeps_order() {
+                self.latest
+                    .insert(envelope.channel(config.rules), arrival_ms);
             }
         }
     }
@@ -598,25 +621,26 @@ impl Timeline {
     /// Returns the arrival time of a message that is sent now, or `None` if it waits for the
     /// reader. Where channels keep order, it arrives after its predecessor even if that one gets
     /// lost, so a loss does not change when other messages arrive.
-    fn arrival(&self, stage: Stage<'_>, envelope: &Envelope) -> Option<u32> {
+    fn arrival(&self, config: Stage<'_>, envelope: &Envelope) -> Option<u32> {
         let Envelope { from, to, nth, .. } = *envelope;
-        let before = self.latest.get(&envelope.channel(stage.rules));
+        let previous_ms = self.latest.get(&envelope.channel(config.rules));
 
-        let arrives = if let Some(told) = stage.told.filter(|_| self.is_told) {
+        let arrival_ms = if let Some(story) = config.told.filter(|_| self.is_told) {
             // A story may have been written when channels did not keep order.
-            let planned = self.now + told.latencies.get(&(from, to, nth))?;
-            planned.max(before.copied().unwrap_or(0))
-        } else if stage.drive.is_network() {
+            let planned = self.now + story.latencies.get(&(from, to, nth))?;
+            planned.max(previous_ms.copied().unwrap_or(0))
+        } else if config.drive.is_network() {
             return None;
         } else {
-            let latency = match before.and_then(|before| before.checked_sub(self.now)) {
-                Some(before) => stage.timing.latency_behind(from, to, nth, before),
-                None => stage.timing.latency(from, to, nth),
-            };
+            let latency =
+                match previous_ms.and_then(|previous_ms| previous_ms.checked_sub(self.now)) {
+                    Some(previous_ms) => config.timing.latency_behind(from, to, nth, previous_ms),
+                    None => config.timing.latency(from, to, nth),
+                };
             self.now + latency
         };
 
-        Some(arrives)
+        Some(arrival_ms)
     }
 }
 
@@ -642,29 +666,29 @@ fn starts_by_click(drive: Drive, trigger: &Trigger, is_quiet: bool) -> bool {
 /// counts only where channels keep order. Callers store only the hash, because a run may have
 /// thousands of messages in flight at as many moments.
 pub fn hash_of(world: &World, keeps_order: bool) -> u64 {
-    let mut all = DefaultHasher::new();
+    let mut hasher = DefaultHasher::new();
 
     for actor in &world.actors {
         let inbox = &actor.inbox;
-        (actor.alive, actor.network, &actor.registers, inbox.len()).hash(&mut all);
+        (actor.alive, actor.network, &actor.registers, inbox.len()).hash(&mut hasher);
         for envelope in inbox {
-            hash_of_message(envelope).hash(&mut all);
+            hash_of_message(envelope).hash(&mut hasher);
         }
     }
 
     let flying = world.flying.iter().map(hash_of_message);
     if keeps_order {
-        flying.for_each(|message| message.hash(&mut all));
+        flying.for_each(|message| message.hash(&mut hasher));
     } else {
         // A sum does not depend on the order and, unlike XOR, does not cancel duplicates.
-        flying.fold(0, u64::wrapping_add).hash(&mut all);
+        flying.fold(0, u64::wrapping_add).hash(&mut hasher);
     }
 
-    all.finish()
+    hasher.finish()
 }
 
 fn hash_of_message(envelope: &Envelope) -> u64 {
-    let mut one = DefaultHasher::new();
-    (envelope.from, envelope.to, &envelope.message).hash(&mut one);
-    one.finish()
+    let mut hasher = DefaultHasher::new();
+    (envelope.from, envelope.to, &envelope.message).hash(&mut hasher);
+    hasher.finish()
 }

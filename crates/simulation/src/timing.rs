@@ -29,43 +29,57 @@ impl Timing {
     }
 
     /// Returns the latency of the message with this sequence number, in milliseconds.
-    pub fn latency(&self, from: ActorId, to: ActorId, nth: u32) -> u32 {
-        let (least, most) = LATENCY_MS;
+    pub fn latency(&self, from: ActorId, to: ActorId, sequence: u32) -> u32 {
+        let (min_ms, max_ms) = LATENCY_MS;
         self.between(
-            least,
-            most,
-            place(from.0.into(), to.0.into(), nth as usize % NUMBERS),
+            min_ms,
+            max_ms,
+            place(from.0.into(), to.0.into(), sequence as usize % NUMBERS),
         )
     }
 
     /// Returns the latency on a channel that keeps order, where the previous message arrives in
     /// `previous_ms` milliseconds.
-    pub fn latency_behind(&self, from: ActorId, to: ActorId, nth: u32, before: u32) -> u32 {
-        self.latency(from, to, nth).max(before + IN_ORDER_MS)
+    pub fn latency_behind(
+        &self,
+        from: ActorId,
+        to: ActorId,
+        sequence: u32,
+        previous_ms: u32,
+    ) -> u32 {
+        self.latency(from, to, sequence)
+            .max(previous_ms + IN_ORDER_MS)
     }
 
     /// Returns the duration of one occurrence of an actor's timer, in milliseconds.
-    pub fn wait(&self, actor: ActorId, rule: usize, nth: u32, least: u32, most: u32) -> u32 {
+    pub fn wait(
+        &self,
+        actor: ActorId,
+        rule: usize,
+        occurrence: u32,
+        min_ms: u32,
+        max_ms: u32,
+    ) -> u32 {
         self.between(
-            least,
-            most,
-            place(actor.0.into(), rule, nth as usize % NUMBERS),
+            min_ms,
+            max_ms,
+            place(actor.0.into(), rule, occurrence as usize % NUMBERS),
         )
     }
 
     /// Picks the index of a timed action's argument, out of `count`, for one occurrence of its
     /// timer.
-    pub fn chosen(&self, actor: ActorId, rule: usize, nth: u32, count: usize) -> usize {
+    pub fn chosen(&self, actor: ActorId, rule: usize, occurrence: u32, count: usize) -> usize {
         // The pair is swapped so as not to reuse the number that set the timer's duration.
-        let place = place(rule, actor.0.into(), nth as usize % NUMBERS);
+        let place = place(rule, actor.0.into(), occurrence as usize % NUMBERS);
         usize::from(self.numbers[place]) * count / (NUMBER_MAX as usize + 1)
     }
 
     /// Scales the random number at `index` to the range from `min` to `max`, inclusive.
-    fn between(&self, least: u32, most: u32, place: usize) -> u32 {
-        let number = self.numbers[place];
-        let span = u64::from(most - least) * u64::from(number) / u64::from(NUMBER_MAX);
-        least + u32::try_from(span).expect("it is at most the difference")
+    fn between(&self, min: u32, max: u32, index: usize) -> u32 {
+        let number = self.numbers[index];
+        let span = u64::from(max - min) * u64::from(number) / u64::from(NUMBER_MAX);
+        min + u32::try_from(span).expect("it is at most the difference")
     }
 }
 

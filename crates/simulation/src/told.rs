@@ -28,8 +28,8 @@ const TAIL_MS: u32 = 500;
 
 impl StoryTimes {
     /// Returns the story's clicks up to and including the time at which the reader leaves it.
-    pub fn before(&self, leaves: u32) -> &[Click] {
-        &self.clicks[..self.clicks.partition_point(|click| click.at <= leaves)]
+    pub fn before(&self, leave_ms: u32) -> &[Click] {
+        &self.clicks[..self.clicks.partition_point(|click| click.at <= leave_ms)]
     }
 }
 
@@ -63,7 +63,7 @@ pub fn tell<'b>(
     opening: &World,
     beats: impl IntoIterator<Item = Untold<'b>>,
 ) -> Computed<StoryTimes> {
-    let mut teller = Teller {
+    let mut scheduler = Teller {
         rules,
         world: opening.clone(),
         told: StoryTimes::default(),
@@ -75,10 +75,10 @@ pub fn tell<'b>(
     };
 
     for beat in beats {
-        teller.beat(&beat)?;
+        scheduler.beat(&beat)?;
     }
 
-    Ok(teller.told)
+    Ok(scheduler.told)
 }
 
 /// Whether a message will be lost when it arrives: its receiver has crashed or cannot be reached.
@@ -112,27 +112,31 @@ struct Teller<'a> {
 impl Teller<'_> {
     /// Schedules the steps of the next beat, and records when it ends.
     fn beat(&mut self, beat: &Untold<'_>) -> Computed<()> {
-        let Untold { steps, pace, .. } = *beat;
+        let Untold {
+            steps,
+            pace: real_timing,
+            ..
+        } = *beat;
         let mut end = self.begins + beat.reading_ms;
-        let calm = steps.len() - pace.map_or(0, |pace| pace.times.len());
+        let n_spaced = steps.len() - real_timing.map_or(0, |real_timing| real_timing.times.len());
 
-        for step in &steps[..calm] {
-            let at = match step {
+        for step in &steps[..n_spaced] {
+            let time_ms = match step {
                 Step::Deliver(id) => self.arrival(*id),
                 _ => self.act(*step),
             };
-            self.take(*step, at)?;
-            end = end.max(at + TAIL_MS);
+            self.take(*step, time_ms)?;
+            end = end.max(time_ms + TAIL_MS);
         }
 
-        if let Some(pace) = pace {
-            end = end.max(self.at_their_times(&steps[calm..], pace)?);
+        if let Some(real_timing) = real_timing {
+            end = end.max(self.at_their_times(&steps[n_spaced..], real_timing)?);
         }
 
         // Messages in flight must have travelled far enough for their labels to be read.
         for flying in &self.world.flying {
-            let left = self.left.get(&flying.id).copied().unwrap_or(0);
-            end = end.max(left + TRAVEL_MS / 2);
+            let sent_ms = self.left.get(&flying.id).copied().unwrap_or(0);
+            end = end.max(sent_ms + TRAVEL_MS / 2);
         }
 
         self.told.ends.push(end);
@@ -141,8 +145,8 @@ impl Teller<'_> {
     }
 
     /// Applies a step at the given time.
-    fn take(&mut self, step: Step, at: u32) -> Computed<()> {
-        let happened = self
+    fn take(&mut self, step: Step, time_ms: u32) -> Computed<()> {
+        let outcome = self
             .world
             .apply(self.rules, step)?
             .ok_or_else(|| RuntimeError {
@@ -150,42 +154,45 @@ impl Teller<'_> {
                 range: 0..0,
             })?;
 
-        if !happened.lost {
-            self.last = at;
+        if !outcome.lost {
+            self.last = time_ms;
         }
-        self.handles = matches!(step, Step::Deliver(_)).then_some(happened.actor);
-        self.left.extend(happened.sent.iter().map(|id| (*id, at)));
+        self.handles = matches!(step, Step::Deliver(_)).then_some(outcome.actor);
+        self.left
+            .extend(outcome.sent.iter().map(|id| (*id, time_ms)));
         Ok(())
     }
 
     /// Schedules steps at their real times, and returns the time at which that period ends.
-    fn at_their_times(&mut self, steps: &[Step], pace: &Pace) -> Computed<u32> {
-        let begins = self.last.max(self.begins);
-        let mut last = begins;
+    fn at_their_times(&mut self, steps: &[Step], real_timing: &Pace) -> Computed<u32> {
+        let start_ms = self.last.max(self.begins);
+        let mut last_ms = start_ms;
 
-        for (step, time) in steps.iter().zip(&pace.times) {
+        for (step, offset_ms) in steps.iter().zip(&real_timing.times) {
             // At equal times, playback delivers messages before it applies clicks. Distinct times
             // preserve the order of the steps.
-            let at = (begins + time).max(last + 1);
-            last = at;
+            let time_ms = (start_ms + offset_ms).max(last_ms + 1);
+            last_ms = time_ms;
 
             if let Step::Deliver(id) = step {
-                self.arrives(*id, at);
+                self.arrives(*id, time_ms);
             } else {
                 let act = self.act_of(*step);
-                self.told.clicks.extend(act.map(|act| Click { at, act }));
+                self.told
+                    .clicks
+                    .extend(act.map(|act| Click { at: time_ms, act }));
             }
-            self.take(*step, at)?;
+            self.take(*step, time_ms)?;
         }
-        Ok((begins + pace.ms).max(last))
+        Ok((start_ms + real_timing.ms).max(last_ms))
     }
 
     /// Records the latency that makes a message arrive at the given time.
-    fn arrives(&mut self, id: EnvelopeId, at: u32) {
-        let left = self.left.get(&id).copied().unwrap_or(0);
+    fn arrives(&mut self, id: EnvelopeId, time_ms: u32) {
+        let sent_ms = self.left.get(&id).copied().unwrap_or(0);
         if let Some(envelope) = self.world.message(id) {
-            let channel = (envelope.from, envelope.to, envelope.nth);
-            self.told.latencies.insert(channel, at - left);
+            let key = (envelope.from, envelope.to, envelope.nth);
+            self.told.latencies.insert(key, time_ms - sent_ms);
         }
     }
 
@@ -195,26 +202,26 @@ impl Teller<'_> {
             return self.last;
         };
 
-        let left = self.left.get(&id).copied().unwrap_or(0);
+        let sent_ms = self.left.get(&id).copied().unwrap_or(0);
         // A message from an earlier beat is drawn waiting half-way, and has the other half to go.
-        let soonest = (left + TRAVEL_MS).max(self.begins + TRAVEL_MS / 2);
+        let soonest = (sent_ms + TRAVEL_MS).max(self.begins + TRAVEL_MS / 2);
 
         // A lost message does not queue behind other arrivals. It only has to come after the fault
         // that dooms it.
-        let at = if is_doomed(self.rules, &self.world, envelope) {
+        let time_ms = if is_doomed(self.rules, &self.world, envelope) {
             soonest.max(self.cut + ARRIVAL_MS)
         } else {
             soonest.max(self.last + ARRIVAL_MS)
         };
 
-        self.arrives(id, at);
-        at
+        self.arrives(id, time_ms);
+        time_ms
     }
 
     /// Schedules an action or a fault, and returns its time.
     fn act(&mut self, step: Step) -> u32 {
-        let is_at_once = matches!(step, Step::Act(actor) if self.handles == Some(actor));
-        let at = if is_at_once {
+        let handles_last_arrival = matches!(step, Step::Act(actor) if self.handles == Some(actor));
+        let time_ms = if handles_last_arrival {
             self.last
         } else if self.is_after_a_wait(step) {
             self.last.max(self.begins) + WAIT_MS
@@ -223,12 +230,14 @@ impl Teller<'_> {
         };
 
         if let Step::Actor(Fault::Kill | Fault::Isolate | Fault::Split, _) = step {
-            self.cut = at;
+            self.cut = time_ms;
         }
 
         let act = self.act_of(step);
-        self.told.clicks.extend(act.map(|act| Click { at, act }));
-        at
+        self.told
+            .clicks
+            .extend(act.map(|act| Click { at: time_ms, act }));
+        time_ms
     }
 
     fn is_after_a_wait(&self, step: Step) -> bool {

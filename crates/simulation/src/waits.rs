@@ -47,7 +47,7 @@ impl<T> Waits<T> {
         rules: Rules<'_>,
         world: &World,
         actor: ActorId,
-        mut begin: impl FnMut(Wait) -> T,
+        mut on_start: impl FnMut(Wait) -> T,
     ) -> Computed<Vec<T>> {
         let enabled = if world.actors[actor].alive {
             world.acting(rules, actor).enabled()?
@@ -55,37 +55,37 @@ impl<T> Waits<T> {
             Vec::new()
         };
 
-        let mut ended = Vec::new();
-        for (rule, it) in rules.role(actor).rules.iter().enumerate() {
+        let mut cancelled = Vec::new();
+        for (rule, definition) in rules.role(actor).rules.iter().enumerate() {
             let Trigger::Action {
                 after: Some(after), ..
-            } = it.trigger
+            } = definition.trigger
             else {
                 continue;
             };
 
-            let [least, most] = after.map(|time| time.ms(&rules.cluster.limits));
-            let bounds = (least, most.max(least));
+            let [min_ms, max_ms] = after.map(|time| time.ms(&rules.cluster.limits));
+            let bounds = (min_ms, max_ms.max(min_ms));
             let key = (actor, rule);
             if !enabled.iter().any(|choice| choice.rule == rule) {
-                ended.extend(self.waiting.remove(&key).map(|(_, remembered)| remembered));
+                cancelled.extend(self.waiting.remove(&key).map(|(_, data)| data));
             } else if !self.waiting.contains_key(&key) {
-                let begun = self.begun.entry(key).or_default();
-                let wait = Wait {
+                let n_started = self.begun.entry(key).or_default();
+                let timer = Wait {
                     rule,
-                    nth: *begun,
+                    nth: *n_started,
                     bounds,
                 };
-                *begun += 1;
-                self.waiting.insert(key, (wait.nth, begin(wait)));
+                *n_started += 1;
+                self.waiting.insert(key, (timer.nth, on_start(timer)));
             }
         }
-        Ok(ended)
+        Ok(cancelled)
     }
 
     /// Iterates over the data of all running timers.
     pub fn all(&self) -> impl Iterator<Item = &T> {
-        self.waiting.values().map(|(_, remembered)| remembered)
+        self.waiting.values().map(|(_, data)| data)
     }
 
     /// Stops an actor's timer for an action. Returns its occurrence number and its data.

@@ -23,8 +23,8 @@ pub struct Rules<'a> {
     pub cluster: &'a Cluster,
 }
 
-fn without_texts<S: Serializer>(program: &Program, to: S) -> Result<S::Ok, S::Error> {
-    ablation::without_texts(program).serialize(to)
+fn without_texts<S: Serializer>(program: &Program, serializer: S) -> Result<S::Ok, S::Error> {
+    ablation::without_texts(program).serialize(serializer)
 }
 
 impl<'a> Rules<'a> {
@@ -102,13 +102,13 @@ impl ActorState {
             .rules
             .iter()
             .enumerate()
-            .filter_map(|(at, rule)| Some((rule.begins()?, at)))
+            .filter_map(|(index, rule)| Some((rule.begins()?, index)))
             .filter(|(register, _)| self.open.contains(register))
     }
 
     /// Makes the choice of a register's initial value final.
     pub fn settle_on(&mut self, register: RegisterId) {
-        self.open.retain(|it| *it != register);
+        self.open.retain(|open| *open != register);
     }
 
     /// Whether it is isolated or split off.
@@ -255,7 +255,7 @@ impl World {
         &self,
         rules: Rules<'_>,
         actor: ActorId,
-        fits: impl Fn(&Trigger) -> bool,
+        is_allowed: impl Fn(&Trigger) -> bool,
     ) -> Computed<Option<Next>> {
         if !self.actors[actor].alive {
             return Ok(None);
@@ -267,7 +267,7 @@ impl World {
         let actions = &rules.role(actor).rules;
         let mut enabled = self.acting(rules, actor).enabled()?.into_iter();
         Ok(enabled
-            .find(|choice| fits(&actions[choice.rule].trigger))
+            .find(|choice| is_allowed(&actions[choice.rule].trigger))
             .map(Next::Action))
     }
 
@@ -278,15 +278,15 @@ impl World {
             return Ok(Vec::new());
         }
 
-        let mut all = Vec::new();
+        let mut choices = Vec::new();
         for (register, rule) in state.beginnings(rules, actor) {
-            let held = Some(&state.registers[register]);
+            let current = Some(&state.registers[register]);
             let values = self.acting(rules, actor).parameters(rule)?;
-            let others = (0..values.len()).filter(|nth| values[*nth].first() != held);
-            all.extend(others.map(|nth| Choice { rule, nth }));
+            let others = (0..values.len()).filter(|index| values[*index].first() != current);
+            choices.extend(others.map(|index| Choice { rule, nth: index }));
         }
 
-        Ok(all)
+        Ok(choices)
     }
 
     /// Returns the options that a reader has for an actor that would do `next`: `next` with every
@@ -297,14 +297,14 @@ impl World {
         actor: ActorId,
         next: Option<Next>,
     ) -> Computed<Vec<Next>> {
-        let mut all = match next {
+        let mut options = match next {
             Some(next) => self.actions(rules, actor, next)?,
             None => Vec::new(),
         };
 
-        let first_values = self.first_values(rules, actor)?;
-        all.extend(first_values.into_iter().map(Next::Action));
-        Ok(all)
+        let initial_values = self.first_values(rules, actor)?;
+        options.extend(initial_values.into_iter().map(Next::Action));
+        Ok(options)
     }
 
     fn actions(&self, rules: Rules<'_>, actor: ActorId, next: Next) -> Computed<Vec<Next>> {
@@ -314,26 +314,27 @@ impl World {
         }
 
         // An action that comes next can be chosen with every parameter.
-        let is_next = |it: &Choice| matches!(next, Next::Action(next) if next.rule == it.rule);
+        let is_next =
+            |choice: &Choice| matches!(next, Next::Action(next) if next.rule == choice.rule);
         let mut choices = self.acting(rules, actor).enabled()?;
-        choices.retain(|it| is_next(it) || role.rules[it.rule].is_by_hand());
+        choices.retain(|choice| is_next(choice) || role.rules[choice.rule].is_by_hand());
 
-        let mut all: Vec<Next> = choices.into_iter().map(Next::Action).collect();
+        let mut options: Vec<Next> = choices.into_iter().map(Next::Action).collect();
         if next == Next::Handle {
-            all.insert(0, next);
+            options.insert(0, next);
         }
-        Ok(all)
+        Ok(options)
     }
 
     /// Returns the inbox index of the oldest message that the actor can handle. A message for which
     /// no guards hold keeps waiting, and does not block those behind it.
     fn waiting(&self, rules: Rules<'_>, actor: ActorId) -> Computed<Option<usize>> {
-        let acting = self.acting(rules, actor);
+        let context = self.acting(rules, actor);
         let inbox = &self.actors[actor].inbox;
 
-        for (at, envelope) in inbox.iter().enumerate() {
-            if acting.takes(&envelope.message, envelope.from)? {
-                return Ok(Some(at));
+        for (index, envelope) in inbox.iter().enumerate() {
+            if context.takes(&envelope.message, envelope.from)? {
+                return Ok(Some(index));
             }
         }
 
@@ -392,10 +393,10 @@ impl World {
             .acting(rules, to)
             .receive(&envelope.message, envelope.from)?;
 
-        let empty = happened(to, Some(envelope));
+        let base = happened(to, Some(envelope));
         Ok(match effect {
-            Some(effect) => self.told(rules, to, effect, empty),
-            None => empty,
+            Some(effect) => self.told(rules, to, effect, base),
+            None => base,
         })
     }
 
@@ -403,8 +404,8 @@ impl World {
         match self.next(rules, actor, |_| true)? {
             None => Ok(None),
             Some(Next::Handle) => {
-                let at = self.waiting(rules, actor)?.expect("it comes next");
-                let envelope = self.actors[actor].inbox.remove(at);
+                let index = self.waiting(rules, actor)?.expect("it comes next");
+                let envelope = self.actors[actor].inbox.remove(index);
                 self.handle(rules, envelope).map(Some)
             }
             Some(Next::Action(choice)) => self.action(rules, actor, choice),
@@ -418,20 +419,20 @@ impl World {
         choice: Choice,
     ) -> Computed<Option<Happened>> {
         let state = &self.actors[actor];
-        let acting = self.acting(rules, actor);
+        let context = self.acting(rules, actor);
         let is_possible = if state
             .beginnings(rules, actor)
             .any(|(_, rule)| rule == choice.rule)
         {
-            choice.nth < acting.parameters(choice.rule)?.len()
+            choice.nth < context.parameters(choice.rule)?.len()
         } else {
-            state.alive && acting.enabled()?.contains(&choice)
+            state.alive && context.enabled()?.contains(&choice)
         };
         if !is_possible {
             return Ok(None);
         }
 
-        let effect = acting.act(choice)?;
+        let effect = context.act(choice)?;
         Ok(Some(self.told(rules, actor, effect, happened(actor, None))))
     }
 
@@ -442,14 +443,14 @@ impl World {
         rules: Rules<'_>,
         actor: ActorId,
         mut effect: Effect,
-        empty: Happened,
+        base: Happened,
     ) -> Happened {
         if effect.said.is_empty() && !self.is_silent {
             let Rules { program, cluster } = rules;
             let before = &self.actors[actor].registers;
             effect.said = show::changes(program, cluster, actor, before, &effect.registers);
         }
-        self.perform(rules, actor, effect, empty)
+        self.perform(rules, actor, effect, base)
     }
 
     fn kill(&mut self, rules: Rules<'_>, actor: ActorId) -> Option<Happened> {
@@ -472,15 +473,17 @@ impl World {
     }
 
     fn connect(&mut self, actor: ActorId, network: Network) -> Option<Happened> {
-        let was = std::mem::replace(&mut self.actors[actor].network, network);
-        (was != network).then(|| happened(actor, None))
+        let previous = std::mem::replace(&mut self.actors[actor].network, network);
+        (previous != network).then(|| happened(actor, None))
     }
 
     /// Returns the isolated or partitioned actor that keeps `from` from reaching `to`, if any.
     pub fn cut_off(&self, rules: Rules<'_>, from: ActorId, to: ActorId) -> Option<ActorId> {
-        let is = |actor: &ActorId, network| self.actors[*actor].network == network;
+        let has_connectivity = |actor: &ActorId, network| self.actors[*actor].network == network;
         let ends = [to, from];
-        let isolated = ends.iter().find(|end| is(end, Network::Isolated));
+        let isolated = ends
+            .iter()
+            .find(|end| has_connectivity(end, Network::Isolated));
         if isolated.is_some() {
             return isolated.copied();
         }
@@ -489,7 +492,7 @@ impl World {
         if ends.iter().any(|end| World::is_outside(rules, *end)) {
             return None;
         }
-        match ends.map(|end| is(&end, Network::SplitOff)) {
+        match ends.map(|end| has_connectivity(&end, Network::SplitOff)) {
             [true, false] => Some(to),
             [false, true] => Some(from),
             _ => None,
@@ -507,10 +510,10 @@ impl World {
         state.alive = true;
 
         let effect = self.acting(rules, actor).restart()?;
-        let empty = happened(actor, None);
+        let base = happened(actor, None);
         Ok(Some(match effect {
-            Some(effect) => self.perform(rules, actor, effect, empty),
-            None => empty,
+            Some(effect) => self.perform(rules, actor, effect, base),
+            None => base,
         }))
     }
 
@@ -519,7 +522,7 @@ impl World {
         rules: Rules<'_>,
         actor: ActorId,
         effect: Effect,
-        empty: Happened,
+        base: Happened,
     ) -> Happened {
         let state = &mut self.actors[actor];
         state.registers = effect.registers;
@@ -536,7 +539,7 @@ impl World {
             said: effect.said,
             sent: sends.map(|sent| self.send(actor, sent)).collect(),
             resets: effect.resets,
-            ..empty
+            ..base
         }
     }
 
@@ -598,8 +601,8 @@ impl World {
     }
 
     fn take(&mut self, id: EnvelopeId) -> Option<Envelope> {
-        let at = self.flying.iter().position(|envelope| envelope.id == id)?;
-        Some(self.flying.remove(at))
+        let index = self.flying.iter().position(|envelope| envelope.id == id)?;
+        Some(self.flying.remove(index))
     }
 }
 
@@ -630,21 +633,27 @@ impl Next {
 
 /// Returns the failure detector's messages about a crash: one for every other actor that has a rule
 /// for it. Each actor receives its message from itself.
-pub fn told_of_crash(rules: Rules<'_>, who: ActorId) -> Vec<Sent> {
+pub fn told_of_crash(rules: Rules<'_>, crashed: ActorId) -> Vec<Sent> {
     let Some(name) = rules.program.crash else {
         return Vec::new();
     };
 
-    let hears = |to: &ActorId| *to != who && rules.role(*to).rules_for(name).next().is_some();
-    let told = |to| Sent {
+    let has_handler =
+        |to: &ActorId| *to != crashed && rules.role(*to).rules_for(name).next().is_some();
+    let notification = |to| Sent {
         message: Message {
             name,
-            carries: vec![Value::Actor(who)],
+            carries: vec![Value::Actor(crashed)],
         },
         to,
         shown: String::new(),
     };
-    rules.cluster.actors().filter(hears).map(told).collect()
+    rules
+        .cluster
+        .actors()
+        .filter(has_handler)
+        .map(notification)
+        .collect()
 }
 
 /// Whether a message waits in its receiver's inbox instead of being handled on arrival.

@@ -34,20 +34,25 @@ pub fn of(
     steps: &[Step],
 ) -> Computed<Beats> {
     let mut beats = Beats::new();
-    for Group { told, text, steps } in groups(words, rules, opening, steps)? {
+    for Group {
+        told: narrated,
+        text,
+        steps,
+    } in groups(words, rules, opening, steps)?
+    {
         // Whatever happens without a click continues the previous beat.
-        let follows = told.first().is_none_or(|first| match first.step {
+        let is_consequence = narrated.first().is_none_or(|first| match first.step {
             Step::Deliver(_) => true,
             Step::Act(_) => drive.is_automatic(),
             _ => false,
         });
 
-        if let Some((beat, all)) = beats.last_mut()
-            && follows
+        if let Some((beat, beat_steps)) = beats.last_mut()
+            && is_consequence
             && fits(&beat.text, &text)
         {
             beat.text = together(&beat.text, &text);
-            all.extend(steps);
+            beat_steps.extend(steps);
             continue;
         }
 
@@ -60,15 +65,15 @@ pub fn of(
     Ok(beats)
 }
 
-fn together(first: &str, then: &str) -> String {
-    format!("{first} {then}").trim().to_string()
+fn together(first: &str, second: &str) -> String {
+    format!("{first} {second}").trim().to_string()
 }
 
 /// Returns whether two texts together are short enough for one beat.
-fn fits(first: &str, then: &str) -> bool {
+fn fits(first: &str, second: &str) -> bool {
     first
         .split_whitespace()
-        .chain(then.split_whitespace())
+        .chain(second.split_whitespace())
         .count()
         <= WORDS_MAX
 }
@@ -90,7 +95,7 @@ fn groups(
     opening: &World,
     steps: &[Step],
 ) -> Computed<Vec<Group>> {
-    let mut waiting = Waiting {
+    let mut queue = Waiting {
         handled: handled(rules, opening, steps)?,
         hidden: Vec::new(),
     };
@@ -102,7 +107,7 @@ fn groups(
             continue;
         };
 
-        let these = waiting.shown(rules, *step, &happened);
+        let visible_steps = queue.shown(rules, *step, &happened);
         let event = Event {
             at: 0,
             step: *step,
@@ -125,15 +130,15 @@ fn groups(
         if !text.is_empty() {
             group.told.push(event);
         }
-        group.steps.extend(these);
+        group.steps.extend(visible_steps);
     }
     Ok(groups)
 }
 
 /// Returns whether `event` does the same as the events in `group`, at another actor of their role.
 /// The text must also fit, except for choices of initial values, which always stay together.
-fn is_alike(rules: Rules<'_>, told: &[Event], event: &Event, fits: bool) -> bool {
-    let Some(first) = told.first() else {
+fn is_alike(rules: Rules<'_>, group: &[Event], event: &Event, text_fits: bool) -> bool {
+    let Some(first) = group.first() else {
         return true;
     };
     if first.happened.begins(rules).is_some() && event.happened.begins(rules).is_some() {
@@ -144,8 +149,8 @@ fn is_alike(rules: Rules<'_>, told: &[Event], event: &Event, fits: bool) -> bool
     let is_same = discriminant(&first.step) == discriminant(&event.step)
         && role(first) == role(event)
         && first.happened.rule == event.happened.rule;
-    let mut others = told.iter();
-    fits && is_same && others.all(|other| other.happened.actor != event.happened.actor)
+    let mut others = group.iter();
+    text_fits && is_same && others.all(|other| other.happened.actor != event.happened.actor)
 }
 
 /// Returns the queued messages that are handled at some point of the run.
@@ -192,9 +197,9 @@ impl Waiting {
                 self.arrive(*actor)
             }
             (Step::Act(_), Some(envelope)) => {
-                let at = self.hidden.iter().position(|(_, id)| *id == envelope.id);
-                let arrives = at.map(|at| Step::Deliver(self.hidden.remove(at).1));
-                let steps = arrives.into_iter().chain([step]);
+                let index = self.hidden.iter().position(|(_, id)| *id == envelope.id);
+                let delivery = index.map(|index| Step::Deliver(self.hidden.remove(index).1));
+                let steps = delivery.into_iter().chain([step]);
                 steps.chain(self.arrive(*actor)).collect()
             }
             // These messages have really arrived. Deliver them now, or the fault would drop them.
@@ -210,10 +215,10 @@ impl Waiting {
     /// later step would show them.
     fn arrive(&mut self, actor: ActorId) -> Vec<Step> {
         let mut steps = Vec::new();
-        while let Some(at) = self.hidden.iter().position(|(to, _)| *to == actor)
-            && !self.handled.contains(&self.hidden[at].1)
+        while let Some(index) = self.hidden.iter().position(|(to, _)| *to == actor)
+            && !self.handled.contains(&self.hidden[index].1)
         {
-            steps.push(Step::Deliver(self.hidden.remove(at).1));
+            steps.push(Step::Deliver(self.hidden.remove(index).1));
         }
         steps
     }

@@ -42,32 +42,32 @@ const CLICKS_MAX: usize = 64;
 
 /// Parses a click, and reports errors to `reader`.
 pub fn read(click: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option<WrittenClick> {
-    let (what, at) = match click.value.split_once('@') {
-        Some((what, at)) => (what.trim(), Some(time(at.trim(), click, reader)?)),
+    let (command, at) = match click.value.split_once('@') {
+        Some((command, at)) => (command.trim(), Some(time(at.trim(), click, reader)?)),
         None => (click.value.trim(), None),
     };
 
-    let (verb, rest) = what.split_once(' ').unwrap_or((what, ""));
+    let (verb, rest) = command.split_once(' ').unwrap_or((command, ""));
 
     let act = match verb {
-        _ if let Some(ms) = duration(what) => WrittenAct::Wait(ms),
-        _ if let Some(row) = Fault::named(verb) => fault(row, what, rest, click, rules, reader)?,
+        _ if let Some(ms) = duration(command) => WrittenAct::Wait(ms),
+        _ if let Some(row) = Fault::named(verb) => fault(row, command, rest, click, rules, reader)?,
         // A synonym for a fault gets a correction, unless it is the name of an actor.
-        _ if let Some(meant) = Fault::meant(verb)
-            && !rules.names().any(|(_, name)| name == what) =>
+        _ if let Some(intended) = Fault::meant(verb)
+            && !rules.names().any(|(_, name)| name == command) =>
         {
             let message = format!("`{verb}` is not something that can happen");
-            let remedy = format!("write \"{}\"", click.value.replacen(verb, meant.name, 1));
-            let remedy = Help::from(remedy).instead(verb, meant.name);
-            return reader.mistake(&click.place, message, remedy).none();
+            let help = format!("write \"{}\"", click.value.replacen(verb, intended.name, 1));
+            let help = Help::from(help).instead(verb, intended.name);
+            return reader.mistake(&click.place, message, help).none();
         }
-        _ => match what.split_once(':') {
+        _ => match command.split_once(':') {
             Some((who, action)) => {
                 let who = actor(who.trim(), click, rules, reader)?;
-                let (rule, chosen) = self::action(who, action, click, rules, reader)?;
-                WrittenAct::Do(who, rule, chosen)
+                let (rule, parameter) = self::action(who, action, click, rules, reader)?;
+                WrittenAct::Do(who, rule, parameter)
             }
-            None => WrittenAct::Act(Act::Act(actor(what, click, rules, reader)?)),
+            None => WrittenAct::Act(Act::Act(actor(command, click, rules, reader)?)),
         },
     };
 
@@ -78,18 +78,18 @@ pub fn read(click: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option
 /// `drop acceptor 1 > learner 1`. `targets` is the part of `command` after the verb.
 fn fault(
     row: &Row,
-    what: &str,
-    about: &str,
+    command: &str,
+    targets: &str,
     click: &Placed<String>,
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<WrittenAct> {
-    if let Some(mistake) = impossible(row.fault, rules.program, &click.place) {
-        return reader.report(mistake).none();
+    if let Some(error) = impossible(row.fault, rules.program, &click.place) {
+        return reader.report(error).none();
     }
 
     if row.target == Target::Actor {
-        let names = about
+        let names = targets
             .split(',')
             .map(str::trim)
             .filter(|name| !name.is_empty());
@@ -100,13 +100,13 @@ fn fault(
             .collect();
         let who: Vec<ActorId> = who.into_iter().collect::<Option<_>>()?;
         return Some(match who.as_slice() {
-            [one] => WrittenAct::Act(Act::Actor(row.fault, *one)),
+            [only] => WrittenAct::Act(Act::Actor(row.fault, *only)),
             _ => WrittenAct::Each(row.fault, who),
         });
     }
 
-    let Some((from, to)) = about.split_once('>') else {
-        let message = format!("`{what}` does not say which message");
+    let Some((from, to)) = targets.split_once('>') else {
+        let message = format!("`{command}` does not say which message");
         return reader.mistake(&click.place, message, forms(rules)).none();
     };
     let from = actor(from.trim(), click, rules, reader);
@@ -116,12 +116,12 @@ fn fault(
 
 /// Returns a help text with an example of each form of click, using the scene's own actors.
 fn forms(rules: Rules<'_>) -> String {
-    let all: Vec<(ActorId, String)> = rules.names().collect();
-    let (Some((_, a)), Some((_, b))) = (all.first(), all.last()) else {
+    let actors: Vec<(ActorId, String)> = rules.names().collect();
+    let (Some((_, first)), Some((_, last))) = (actors.first(), actors.last()) else {
         return String::new();
     };
 
-    let action = all
+    let action = actors
         .iter()
         .find_map(|(actor, name)| {
             let rules = &rules.program.roles[rules.cluster.role(*actor)].rules;
@@ -131,11 +131,11 @@ fn forms(rules: Rules<'_>) -> String {
         .unwrap_or_default();
 
     let faults = FAULTS.map(|row| match row.target {
-        Target::Actor => format!("\"{} {b}\"", row.name),
-        Target::Message => format!("\"{} {a} > {b}\"", row.name),
+        Target::Actor => format!("\"{} {last}\"", row.name),
+        Target::Message => format!("\"{} {first} > {last}\"", row.name),
     });
 
-    format!("write \"{a}\", {action}{}", faults.join(", "))
+    format!("write \"{first}\", {action}{}", faults.join(", "))
 }
 
 /// Returns the first [`CLICKS_MAX`] clicks, and reports an error if there are more.
@@ -152,8 +152,8 @@ pub fn resolve(act: &WrittenAct, rules: Rules<'_>, timeline: &Timeline) -> Vec<A
     match act {
         WrittenAct::Act(act) => vec![*act],
         WrittenAct::Wait(_) => Vec::new(),
-        WrittenAct::Do(actor, rule, chosen) => {
-            let choice = choice(rules, &timeline.world, *actor, *rule, chosen);
+        WrittenAct::Do(actor, rule, parameter) => {
+            let choice = choice(rules, &timeline.world, *actor, *rule, parameter);
             let act = choice.map(|choice| Act::Do(*actor, choice));
             act.into_iter().collect()
         }
@@ -166,8 +166,8 @@ pub fn resolve(act: &WrittenAct, rules: Rules<'_>, timeline: &Timeline) -> Vec<A
                 .world
                 .flying
                 .iter()
-                .find(|it| it.from == *from && it.to == *to);
-            let act = oldest.map(|it| Act::Message(*fault, *from, *to, it.nth));
+                .find(|envelope| envelope.from == *from && envelope.to == *to);
+            let act = oldest.map(|envelope| Act::Message(*fault, *from, *to, envelope.nth));
             act.into_iter().collect()
         }
     }
@@ -175,9 +175,9 @@ pub fn resolve(act: &WrittenAct, rules: Rules<'_>, timeline: &Timeline) -> Vec<A
 
 /// Returns the actors that a fault hits: `named` or, if that is empty, every actor of the service
 /// that the fault would change.
-pub fn concerned(fault: Fault, who: &[ActorId], rules: Rules<'_>, world: &World) -> Vec<ActorId> {
-    if !who.is_empty() {
-        return who.to_vec();
+pub fn concerned(fault: Fault, named: &[ActorId], rules: Rules<'_>, world: &World) -> Vec<ActorId> {
+    if !named.is_empty() {
+        return named.to_vec();
     }
 
     let mut changed: Vec<ActorId> = rules.cluster.actors().collect();
@@ -191,28 +191,28 @@ pub fn concerned(fault: Fault, who: &[ActorId], rules: Rules<'_>, world: &World)
 /// Looks up an actor by name. Reports an error at `context` if there is none.
 pub fn actor(
     name: &str,
-    click: &Placed<String>,
+    context: &Placed<String>,
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<ActorId> {
     let mut names = rules.names();
     match names.find(|(_, known)| known == name) {
         Some((actor, _)) => Some(actor),
-        None => reader.report(nobody(name, click, rules)).none(),
+        None => reader.report(nobody(name, context, rules)).none(),
     }
 }
 
 /// Builds the error for a name that no actor of the scene has.
-pub(super) fn nobody(name: &str, click: &Placed<String>, rules: Rules<'_>) -> Diagnostic {
-    let all: Vec<(String, String)> = rules
+pub(super) fn nobody(name: &str, context: &Placed<String>, rules: Rules<'_>) -> Diagnostic {
+    let names: Vec<(String, String)> = rules
         .names()
         .map(|(actor, known)| {
-            let shown = show::actor(rules.program, rules.cluster, actor);
-            (known, shown)
+            let display_name = show::actor(rules.program, rules.cluster, actor);
+            (known, display_name)
         })
         .collect();
     let message = format!("nobody in this scene is called `{name}`");
-    Diagnostic::mistake(click.place.clone(), message).help(suggest::named(name, &all))
+    Diagnostic::mistake(context.place.clone(), message).help(suggest::named(name, &names))
 }
 
 /// Parses an action such as `agree` or `help node 2`. Returns the index of its rule, and its
@@ -220,27 +220,27 @@ pub(super) fn nobody(name: &str, click: &Placed<String>, rules: Rules<'_>) -> Di
 pub fn action(
     actor: ActorId,
     text: &str,
-    click: &Placed<String>,
+    context: &Placed<String>,
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<(usize, String)> {
     let role = &rules.program.roles[rules.cluster.role(actor)];
-    let (name, chosen) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
+    let (name, parameter) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
 
     let mut actions = role.rules.iter().map(Rule::action);
-    let Some(nth) = actions.position(|action| action == Some(name)) else {
+    let Some(index) = actions.position(|action| action == Some(name)) else {
         let message = format!("{} has no action `{name}`", with_article(&role.name));
         let remedy = suggest::remedy(name, role.rules.iter().filter_map(Rule::action));
-        return reader.mistake(&click.place, message, remedy).none();
+        return reader.mistake(&context.place, message, remedy).none();
     };
 
-    if !chosen.is_empty() && role.rules[nth].choices().is_none() {
+    if !parameter.is_empty() && role.rules[index].choices().is_none() {
         let message = format!("there is nothing to choose for `{name}`");
         let help = format!("write only `{name}`");
-        return reader.mistake(&click.place, message, help).none();
+        return reader.mistake(&context.place, message, help).none();
     }
 
-    Some((nth, chosen.trim().to_string()))
+    Some((index, parameter.trim().to_string()))
 }
 
 /// Finds the choice of `rule` that has this parameter. Returns `None` if it is not available now.
@@ -249,29 +249,30 @@ pub fn choice(
     world: &World,
     actor: ActorId,
     rule: usize,
-    chosen: &str,
+    parameter: &str,
 ) -> Option<Choice> {
-    let all = world.acting(rules, actor).parameters(rule).ok()?;
-    let mut all = all.iter().map(|locals| locals.first());
-    let nth = all.position(|it| it.is_none_or(|value| is_written(rules, value, chosen)))?;
-    Some(Choice { rule, nth })
+    let candidates = world.acting(rules, actor).parameters(rule).ok()?;
+    let mut candidates = candidates.iter().map(|locals| locals.first());
+    let index = candidates
+        .position(|first| first.is_none_or(|value| is_written(rules, value, parameter)))?;
+    Some(Choice { rule, nth: index })
 }
 
 /// Explains why an action does nothing by quoting its first false guard, as the start of a help
 /// text. Returns an empty string if there is another reason.
 pub fn why_not(rules: Rules<'_>, world: &World, act: &WrittenAct) -> String {
-    let WrittenAct::Do(actor, rule, chosen) = act else {
+    let WrittenAct::Do(actor, rule, parameter) = act else {
         return String::new();
     };
 
-    let choice = choice(rules, world, *actor, *rule, chosen);
+    let choice = choice(rules, world, *actor, *rule, parameter);
     let guard = choice.and_then(|choice| {
         let refused_by = world.acting(rules, *actor).refused_by(choice);
         refused_by.ok().flatten()
     });
 
-    let written = guard.map(|guard| &rules.program.source.text[guard.range.clone()]);
-    written.map_or(String::new(), |guard| format!("`{guard}` does not hold; "))
+    let guard_text = guard.map(|guard| &rules.program.source.text[guard.range.clone()]);
+    guard_text.map_or(String::new(), |guard| format!("`{guard}` does not hold; "))
 }
 
 /// Returns whether `text` is how a scene writes `value`.
@@ -283,7 +284,7 @@ pub fn is_written(rules: Rules<'_>, value: &Value, text: &str) -> bool {
 /// is a choice, `node 1: refuse` and `node 1: help node 2`.
 pub fn written(rules: Rules<'_>, world: &World, actor: ActorId) -> Vec<String> {
     let next = world.next(rules, actor, |_| true).unwrap_or_default();
-    let all = world.offers(rules, actor, next).unwrap_or_default();
+    let offers = world.offers(rules, actor, next).unwrap_or_default();
     let name = show::written(rules.program, rules.cluster, actor);
     let role = &rules.program.roles[rules.cluster.role(actor)];
 
@@ -292,35 +293,36 @@ pub fn written(rules: Rules<'_>, world: &World, actor: ActorId) -> Vec<String> {
         Next::Action(choice) => role.rules[choice.rule].begins().is_some(),
         Next::Handle => false,
     };
-    if all.len() < 2 && !all.iter().any(begins) {
-        return all.iter().map(|_| format!("`{name}`")).collect();
+    if offers.len() < 2 && !offers.iter().any(begins) {
+        return offers.iter().map(|_| format!("`{name}`")).collect();
     }
 
     let acting = world.acting(rules, actor);
-    all.iter()
+    offers
+        .iter()
         .map(|next| {
-            let Next::Action(Choice { rule, nth }) = next else {
+            let Next::Action(Choice { rule, nth: index }) = next else {
                 return format!("`{name}`");
             };
 
             let parameters = acting.parameters(*rule).unwrap_or_default();
-            let chosen = parameters
-                .get(*nth)
+            let parameter = parameters
+                .get(*index)
                 .and_then(|locals| locals.last())
                 .map(|value| show::parameter(rules.program, rules.cluster, value));
             let action = role.rules[*rule].action().unwrap_or_default();
-            let text = format!("{name}: {action} {}", chosen.unwrap_or_default());
+            let text = format!("{name}: {action} {}", parameter.unwrap_or_default());
             format!("`{}`", text.trim_end())
         })
         .collect()
 }
 
 /// Returns an error if the protocol rules out this fault.
-pub fn impossible(fault: Fault, program: &Program, place: &Place) -> Option<Diagnostic> {
+pub fn impossible(fault: Fault, program: &Program, span: &Place) -> Option<Diagnostic> {
     let (message, cause) = match fault {
         Fault::Duplicate => {
-            let (why, cause) = program.arrives_once()?;
-            (format!("no message arrives twice when {why}"), cause)
+            let (reason, cause) = program.arrives_once()?;
+            (format!("no message arrives twice when {reason}"), cause)
         }
         Fault::Hold if program.keeps_order() => {
             let message = "no message can be held back when channels keep order";
@@ -330,7 +332,7 @@ pub fn impossible(fault: Fault, program: &Program, place: &Place) -> Option<Diag
     };
     let name = fault.row().name;
     let help = format!("remove `{name}`, or remove {cause} from the protocol");
-    Some(Diagnostic::mistake(place.clone(), message).help(help))
+    Some(Diagnostic::mistake(span.clone(), message).help(help))
 }
 
 /// Parses the time after `@` into milliseconds. Reports an error if it is invalid or too late.
@@ -355,15 +357,15 @@ pub(super) fn duration(text: &str) -> Option<u32> {
 
 /// Parses seconds with up to three decimals into milliseconds.
 fn seconds(text: &str) -> Option<u32> {
-    let (whole, part) = text.trim().split_once('.').unwrap_or((text.trim(), "0"));
-    let is_short = part.len() <= 3 && part.bytes().all(|byte| byte.is_ascii_digit());
+    let (whole, fraction) = text.trim().split_once('.').unwrap_or((text.trim(), "0"));
+    let is_short = fraction.len() <= 3 && fraction.bytes().all(|byte| byte.is_ascii_digit());
     if !is_short {
         return None;
     }
 
     let whole: u32 = whole.parse().ok()?;
-    let part = format!("{part:0<3}").parse().ok()?;
-    whole.checked_mul(1000)?.checked_add(part)
+    let fraction = format!("{fraction:0<3}").parse().ok()?;
+    whole.checked_mul(1000)?.checked_add(fraction)
 }
 
 #[cfg(test)]

@@ -100,11 +100,12 @@ impl WrittenMessage {
     /// Returns whether `message` matches this pattern.
     pub fn is(&self, rules: Rules<'_>, message: &Message) -> bool {
         // Only whole arguments match: `2` selects `2, x`, but not `21`.
-        let is_so = |values: &str| {
+        let starts_with_arguments = |values: &str| {
             let rest = values.strip_prefix(&self.carries);
             rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(", "))
         };
-        self.name == message.name && (self.carries.is_empty() || is_so(&carried(rules, message)))
+        self.name == message.name
+            && (self.carries.is_empty() || starts_with_arguments(&carried(rules, message)))
     }
 }
 
@@ -163,18 +164,20 @@ impl Story {
     }
 
     /// Returns the events of a beat. An event at the very end of a beat belongs to it.
-    pub fn events_of(&self, nth: usize) -> &[Event] {
-        let before = |end: u32| self.run.events.partition_point(|event| event.at <= end);
+    pub fn events_of(&self, beat_index: usize) -> &[Event] {
+        let n_events_until = |end: u32| self.run.events.partition_point(|event| event.at <= end);
         let ends = &self.times.ends;
-        let start = nth.checked_sub(1).map_or(0, |last| before(ends[last]));
-        &self.run.events[start..before(ends[nth])]
+        let start = beat_index
+            .checked_sub(1)
+            .map_or(0, |last| n_events_until(ends[last]));
+        &self.run.events[start..n_events_until(ends[beat_index])]
     }
 
     /// Returns the verdict on the run, if it falls within this beat.
-    pub fn comes_to(&self, nth: usize) -> Option<&RunVerdict> {
-        let beat = |at: u32| self.times.ends.partition_point(|end| *end < at);
+    pub fn comes_to(&self, beat_index: usize) -> Option<&RunVerdict> {
+        let beat_at = |time_ms: u32| self.times.ends.partition_point(|end| *end < time_ms);
         let verdict = self.verdict.as_ref();
-        verdict.filter(|verdict| beat(verdict.at) == nth)
+        verdict.filter(|verdict| beat_at(verdict.at) == beat_index)
     }
 }
 

@@ -38,8 +38,8 @@ pub(super) enum Failure {
 }
 
 impl From<RuntimeError> for Failure {
-    fn from(fault: RuntimeError) -> Failure {
-        Failure::Error(fault)
+    fn from(error: RuntimeError) -> Failure {
+        Failure::Error(error)
     }
 }
 
@@ -49,17 +49,19 @@ impl Failure {
         self,
         rules: Rules<'_>,
         world: &World,
-        nth: usize,
-        written: &Placed<String>,
+        beat_number: usize,
+        condition: &Placed<String>,
     ) -> Diagnostic {
-        let (program, what) = (rules.program, &written.value);
-        let claim = program.claim(what).map(|claim| &program.claims[claim]);
-        let is_about_loops = claim.is_some_and(|claim| claim.kind == ClaimKind::Eventually);
+        let (program, text) = (rules.program, &condition.value);
+        let claim = program.claim(text).map(|claim| &program.claims[claim]);
+        let is_liveness_claim = claim.is_some_and(|claim| claim.kind == ClaimKind::Eventually);
 
         let (message, help) = match self {
-            Failure::Error(error) => return fault(program, &error, &written.place),
-            Failure::Never(_) if is_about_loops => (
-                format!("sentence {nth} is not true: no run goes on forever without `{what}`"),
+            Failure::Error(error) => return fault(program, &error, &condition.place),
+            Failure::Never(_) if is_liveness_claim => (
+                format!(
+                    "sentence {beat_number} is not true: no run goes on forever without `{text}`"
+                ),
                 "the run has to return to an earlier state. On the way, every actor that can \
                  act by itself has to act, and every message has to arrive"
                     .to_string(),
@@ -67,17 +69,17 @@ impl Failure {
 
             Failure::Never(states) => {
                 let states = counted(states, "state");
-                let could = could_act(rules, world);
+                let available = could_act(rules, world);
                 (
-                    format!("sentence {nth} is not true: `{what}` is never reached"),
-                    format!("everything that can follow was searched ({states}); {could}"),
+                    format!("sentence {beat_number} is not true: `{text}` is never reached"),
+                    format!("everything that can follow was searched ({states}); {available}"),
                 )
             }
 
             Failure::TooMany(states) => {
                 let states = grouped(states as u64);
                 (
-                    format!("`{what}` was not reached in sentence {nth}"),
+                    format!("`{text}` was not reached in sentence {beat_number}"),
                     format!(
                         "it is not among the first {states} states; add what happens before it"
                     ),
@@ -85,7 +87,7 @@ impl Failure {
             }
         };
 
-        Diagnostic::mistake(written.place.clone(), message).help(help)
+        Diagnostic::mistake(condition.place.clone(), message).help(help)
     }
 }
 
@@ -93,85 +95,99 @@ impl Failure {
 pub(super) fn does_nothing(
     rules: Rules<'_>,
     world: &World,
-    deed: &Intervention,
-    nth: usize,
-    written: &Placed<String>,
+    intervention: &Intervention,
+    beat_number: usize,
+    raw: &Placed<String>,
 ) -> Diagnostic {
-    let why = match deed {
+    let reason = match intervention {
         Intervention::Click(click) => clicks::why_not(rules, world, &click.act),
         Intervention::Gets(..) => String::new(),
     };
 
-    let message = format!("`{}` does nothing in sentence {nth}", written.value);
-    Diagnostic::mistake(written.place.clone(), message).help(why + &could_act(rules, world))
+    let message = format!("`{}` does nothing in sentence {beat_number}", raw.value);
+    Diagnostic::mistake(raw.place.clone(), message).help(reason + &could_act(rules, world))
 }
 
 /// Builds the error for a condition that was still reachable before the `earlier` wait, but not
 /// after it.
-pub(super) fn comes_too_late(nth: usize, written: &Placed<String>, early: &Waited) -> Diagnostic {
-    let (first, waited, what) = (early.nth, &early.written, &written.value);
+pub(super) fn comes_too_late(
+    beat_number: usize,
+    condition: &Placed<String>,
+    earlier: &Waited,
+) -> Diagnostic {
+    let (first, waited, what) = (earlier.nth, &earlier.written, &condition.value);
     let message = format!("sentence {first} goes too far: after it, `{what}` no longer happens");
-    let who = match &early.until {
-        Until::Gets(who, ..) | Until::Does(who, ..) => who.len(),
+    let n_actors = match &earlier.until {
+        Until::Gets(n_actors, ..) | Until::Does(n_actors, ..) => n_actors.len(),
         _ => 1,
     };
 
     // Often, a sentence waits for a whole role although one of its actors is enough.
     let is_role = |text: &str| !text.contains([' ', ':']);
     let help = match waited.value.split_once([' ', ':']) {
-        Some((role, _)) if who > 1 && is_role(role) => format!(
-            "`{}` waits for all {who} of them; to wait for one, write `{}`",
+        Some((role, _)) if n_actors > 1 && is_role(role) => format!(
+            "`{}` waits for all {n_actors} of them; to wait for one, write `{}`",
             waited.value,
             waited.value.replacen(role, &format!("{role} 1"), 1)
         ),
         _ => format!("let sentence {first} wait for something that happens earlier"),
     };
 
-    let also = format!("sentence {nth} waits for this");
+    let label = format!("sentence {beat_number} waits for this");
     Diagnostic::mistake(waited.place.clone(), message)
-        .also(written.place.clone(), also)
+        .also(condition.place.clone(), label)
         .help(help)
 }
 
 /// Builds the error for a condition that reached its `expected` value, but lost it again before the
 /// beat ended.
-pub(super) fn holds_no_longer(nth: usize, written: &Placed<String>, holds: bool) -> Diagnostic {
-    let (was, again) = if holds {
+pub(super) fn holds_no_longer(
+    beat_number: usize,
+    condition: &Placed<String>,
+    expected: bool,
+) -> Diagnostic {
+    let (was, again) = if expected {
         ("no longer holds", "false")
     } else {
         ("holds again", "true")
     };
-    let message = format!("`{}` {was} when sentence {nth} ends", written.value);
+    let message = format!(
+        "`{}` {was} when sentence {beat_number} ends",
+        condition.value
+    );
     let help = format!(
         "what happens after it makes it {again} again: tell that in the next sentence, or choose a \
          condition that still holds then"
     );
-    Diagnostic::mistake(written.place.clone(), message).help(help)
+    Diagnostic::mistake(condition.place.clone(), message).help(help)
 }
 
 /// Describes which actors could act in `world`, for a help text.
 fn could_act(rules: Rules<'_>, world: &World) -> String {
     let actors = rules.cluster.actors();
-    let all: Vec<Vec<String>> = actors
+    let clicks_by_actor: Vec<Vec<String>> = actors
         .map(|actor| clicks::written(rules, world, actor))
         .collect();
-    if all.iter().all(Vec::is_empty) {
+    if clicks_by_actor.iter().all(Vec::is_empty) {
         "no actor can do anything at this point".to_string()
     } else {
-        format!("at this point, these actors can act:{}", listed(&all))
+        format!(
+            "at this point, these actors can act:{}",
+            listed(&clicks_by_actor)
+        )
     }
 }
 
 /// Formats the available clicks: on one line if they fit, or else with a line per actor.
-pub(super) fn listed(all: &[Vec<String>]) -> String {
-    let in_one_line = all.concat().join(", ");
+pub(super) fn listed(clicks_by_actor: &[Vec<String>]) -> String {
+    let in_one_line = clicks_by_actor.concat().join(", ");
     if in_one_line.chars().count() <= LINE_MAX {
         return format!(" {in_one_line}");
     }
 
     let mut lines = String::new();
 
-    for actor in all.iter().filter(|it| !it.is_empty()) {
+    for actor in clicks_by_actor.iter().filter(|clicks| !clicks.is_empty()) {
         let (first, others) = actor.split_at(actor.len().min(CHOICES_MAX));
         lines.push_str(&format!("\n  {}", first.join(", ")));
         if !others.is_empty() {
@@ -184,22 +200,22 @@ pub(super) fn listed(all: &[Vec<String>]) -> String {
 
 /// Converts a runtime error into a diagnostic at the failing rule. An error without a source range
 /// concerns the whole run, and is reported at `run_span`.
-pub fn fault(program: &Program, fault: &RuntimeError, asked: &Place) -> Diagnostic {
-    let is_of_run = fault.range.is_empty();
-    let place = if is_of_run {
-        asked.clone()
+pub fn fault(program: &Program, error: &RuntimeError, run_span: &Place) -> Diagnostic {
+    let concerns_whole_run = error.range.is_empty();
+    let span = if concerns_whole_run {
+        run_span.clone()
     } else {
-        program.source.place(fault.range.clone())
+        program.source.place(error.range.clone())
     };
 
-    let help = if fault.message.ends_with(RESTLESS) {
+    let help = if error.message.ends_with(RESTLESS) {
         "let time pass before it acts again, `action NAME after 800`, or add a guard that \
              stops it: `when …`"
-    } else if is_of_run {
+    } else if concerns_whole_run {
         "use a smaller cast, tell less, or add a guard to whatever never stops: `when …`"
     } else {
         "add a guard so that it only happens when it can: `when …`, `if …`"
     };
 
-    Diagnostic::mistake(place, fault.message.clone()).help(help)
+    Diagnostic::mistake(span, error.message.clone()).help(help)
 }

@@ -22,67 +22,67 @@ const STILL_MS: u32 = 20_000;
 /// click that does nothing is an error, but later clicks are still tried. A run that never ends is
 /// an error too.
 pub fn perform(
-    stage: Stage<'_>,
-    written: &[(WrittenClick, Place)],
-    scene: &Place,
+    config: Stage<'_>,
+    raw_clicks: &[(WrittenClick, Place)],
+    scene_span: &Place,
     reader: &Reader,
 ) -> Read<(Vec<Click>, Timeline)> {
-    let program = stage.rules.program;
-    let report = |fault: RuntimeError| reader.report(mistakes::fault(program, &fault, scene));
-    let mut timeline = Timeline::open(stage).map_err(report)?;
+    let program = config.rules.program;
+    let report = |error: RuntimeError| reader.report(mistakes::fault(program, &error, scene_span));
+    let mut timeline = Timeline::open(config).map_err(report)?;
 
     let mut clicks: Vec<Click> = Vec::new();
-    let mut is_wrong = false;
+    let mut has_errors = false;
     let mut has_waited = false;
 
-    for (click, place) in written {
-        let report_here = |fault| reader.report(mistakes::fault(program, &fault, place));
-        let earlier = clicks.last().map_or(0, |click| click.at);
+    for (click, span) in raw_clicks {
+        let report_here = |error| reader.report(mistakes::fault(program, &error, span));
+        let previous_ms = clicks.last().map_or(0, |click| click.at);
 
         if let WrittenAct::Wait(ms) = click.act {
-            let ran = timeline.run(stage, Until::Time(timeline.now + ms));
-            ran.map_err(report_here)?;
+            let result = timeline.run(config, Until::Time(timeline.now + ms));
+            result.map_err(report_here)?;
             has_waited = true;
             continue;
         }
 
-        let ran = match click.at {
+        let result = match click.at {
             None if std::mem::take(&mut has_waited) => Ok(()),
-            None => come_to_rest(&mut timeline, stage),
-            Some(at) => timeline.run(stage, Until::Time(at.max(earlier))),
+            None => come_to_rest(&mut timeline, config),
+            Some(at) => timeline.run(config, Until::Time(at.max(previous_ms))),
         };
-        ran.map_err(report_here)?;
+        result.map_err(report_here)?;
 
         if click.at.is_none() && !clicks.is_empty() {
             // A run that repeats itself keeps going during the pause.
             timeline.now += PAUSE_MS;
-            let ran = timeline.run(stage, Until::Time(timeline.now));
-            ran.map_err(report_here)?;
+            let result = timeline.run(config, Until::Time(timeline.now));
+            result.map_err(report_here)?;
         }
-        if click.at.is_some_and(|at| at < earlier) {
+        if click.at.is_some_and(|at| at < previous_ms) {
             let message =
-                format!("this click comes before the previous one, which is at {earlier} ms");
-            reader.mistake(place, message, "sort the clicks by time");
+                format!("this click comes before the previous one, which is at {previous_ms} ms");
+            reader.mistake(span, message, "sort the clicks by time");
         }
 
         let at = timeline.now;
         let mut does_something = false;
 
-        for act in clicks::resolve(&click.act, stage.rules, &timeline) {
-            if timeline.click(stage, act).map_err(report)? {
+        for act in clicks::resolve(&click.act, config.rules, &timeline) {
+            if timeline.click(config, act).map_err(report)? {
                 clicks.push(Click { at, act });
                 does_something = true;
             }
         }
 
         if !does_something {
-            let remedy = remedy(click, stage, &timeline);
-            reader.mistake(place, "this click does nothing", remedy);
-            is_wrong = true;
+            let help = remedy(click, config, &timeline);
+            reader.mistake(span, "this click does nothing", help);
+            has_errors = true;
         }
     }
 
-    if is_wrong {
+    if has_errors {
         return Err(Unreadable);
     }
 
@@ -91,9 +91,9 @@ pub fn perform(
         return Ok((clicks, timeline));
     }
 
-    let last = written.last().map(|(_, place)| place);
-    let rests = come_to_rest(&mut timeline, stage);
-    rests.map_err(|fault| reader.report(endless(program, &fault, last, scene)))?;
+    let last = raw_clicks.last().map(|(_, span)| span);
+    let rests = come_to_rest(&mut timeline, config);
+    rests.map_err(|error| reader.report(endless(program, &error, last, scene_span)))?;
     Ok((clicks, timeline))
 }
 
@@ -102,35 +102,35 @@ pub fn perform(
 /// That may take long, or never happen: if six actors gossip forever, the same messages are rarely
 /// in flight twice. The run is then cut off where an actor first repeats an action and no actor
 /// ever changes again.
-fn come_to_rest(timeline: &mut Timeline, stage: Stage<'_>) -> Computed<()> {
+fn come_to_rest(timeline: &mut Timeline, config: Stage<'_>) -> Computed<()> {
     let before = timeline.clone();
-    let ran = timeline.run_out(stage, Until::Rest);
+    let result = timeline.run_out(config, Until::Rest);
     // An error without a source range comes from a limit on the whole run, not from a rule.
-    let is_endless = ran.as_ref().is_err_and(|fault| fault.range.is_empty());
+    let is_endless = result.as_ref().is_err_and(|error| error.range.is_empty());
     if timeline.repeats_from.is_none() && !is_endless {
-        return ran;
+        return result;
     }
 
-    let Some(end) = begins_to_repeat(&before, timeline, stage)? else {
-        return ran;
+    let Some(end) = begins_to_repeat(&before, timeline, config)? else {
+        return result;
     };
     if timeline.now - end < STILL_MS {
-        return ran;
+        return result;
     }
     *timeline = before;
-    timeline.run(stage, Until::Time(end))
+    timeline.run(config, Until::Time(end))
 }
 
 /// Returns the time just before an actor first repeats an action, counting only events after
 /// `before` and after the last change to any actor.
-fn begins_to_repeat(before: &Timeline, run: &Timeline, stage: Stage<'_>) -> Computed<Option<u32>> {
+fn begins_to_repeat(before: &Timeline, run: &Timeline, config: Stage<'_>) -> Computed<Option<u32>> {
     let mut world = before.world.clone();
     let mut done = BTreeSet::new();
     let mut end = None;
 
     for event in &run.events[before.events.len()..] {
         let earlier = world.clone();
-        world.apply(stage.rules, event.step)?;
+        world.apply(config.rules, event.step)?;
         if !is_unchanged(&earlier, &world) {
             (done, end) = (BTreeSet::new(), None);
         } else if let Step::Do(actor, choice) = event.step
@@ -154,56 +154,60 @@ fn is_unchanged(before: &World, after: &World) -> bool {
 }
 
 /// Returns the help text for a click that does nothing.
-fn remedy(click: &WrittenClick, stage: Stage<'_>, timeline: &Timeline) -> String {
+fn remedy(click: &WrittenClick, config: Stage<'_>, timeline: &Timeline) -> String {
     if click.at.is_none() && matches!(click.act, WrittenAct::Oldest(..)) {
         let help = "without a time, this comes when everything has arrived; say when: `… @ 100ms`";
         return help.to_string();
     }
 
-    clicks::why_not(stage.rules, &timeline.world, &click.act) + &could_do(stage, timeline)
+    clicks::why_not(config.rules, &timeline.world, &click.act) + &could_do(config, timeline)
 }
 
 /// Builds the error for a run that does not come to rest after its last click, if it has one.
 fn endless(
     program: &Program,
-    fault: &RuntimeError,
-    last: Option<&Place>,
-    scene: &Place,
+    error: &RuntimeError,
+    last_click: Option<&Place>,
+    scene_span: &Place,
 ) -> Diagnostic {
-    if !fault.range.is_empty() {
-        return mistakes::fault(program, fault, scene);
+    if !error.range.is_empty() {
+        return mistakes::fault(program, error, scene_span);
     }
 
-    let (place, message) = match last {
-        Some(place) => (place, "the run does not come to rest after this click"),
+    let (span, message) = match last_click {
+        Some(span) => (span, "the run does not come to rest after this click"),
         None => (
-            scene,
+            scene_span,
             "this scene never comes to rest, even if nobody clicks",
         ),
     };
     let help = format!(
         "{}; change the protocol so that it comes to rest",
-        fault.message
+        error.message
     );
-    Diagnostic::mistake(place.clone(), message).help(help)
+    Diagnostic::mistake(span.clone(), message).help(help)
 }
 
 /// Describes what could be clicked instead, for a help text.
-fn could_do(stage: Stage<'_>, timeline: &Timeline) -> String {
-    let mut all = Vec::new();
-    for actor in stage.rules.cluster.actors() {
-        if !timeline.offers(stage, actor).unwrap_or_default().is_empty() {
-            all.push(clicks::written(stage.rules, &timeline.world, actor));
+fn could_do(config: Stage<'_>, timeline: &Timeline) -> String {
+    let mut clicks_by_actor = Vec::new();
+    for actor in config.rules.cluster.actors() {
+        if !timeline
+            .offers(config, actor)
+            .unwrap_or_default()
+            .is_empty()
+        {
+            clicks_by_actor.push(clicks::written(config.rules, &timeline.world, actor));
         }
     }
 
     let now = timeline.now;
-    if all.iter().all(Vec::is_empty) {
+    if clicks_by_actor.iter().all(Vec::is_empty) {
         format!("at {now} ms, no actor can do anything")
     } else {
         format!(
             "at {now} ms, these actors can act:{}",
-            mistakes::listed(&all)
+            mistakes::listed(&clicks_by_actor)
         )
     }
 }

@@ -50,7 +50,7 @@ pub(super) fn read(
         .map(|beat| {
             beat.does
                 .iter()
-                .map(|written| deed(written, rules, reader))
+                .map(|raw| deed(raw, rules, reader))
                 .collect()
         })
         .collect();
@@ -60,51 +60,51 @@ pub(super) fn read(
         .map(|beat| {
             beat.look
                 .iter()
-                .map(|who| clicks::actor(&who.value, who, rules, reader))
+                .map(|name| clicks::actor(&name.value, name, rules, reader))
                 .collect()
         })
         .collect();
 
-    let mut has_words = true;
+    let mut has_sentences = true;
     for beat in story.iter().filter(|beat| beat.say.value.trim().is_empty()) {
         let help = "say in one sentence what happens, or remove the beat";
         reader.mistake(&beat.say.place, "this sentence is empty", help);
-        has_words = false;
+        has_sentences = false;
     }
 
-    let until = until.filter(|_| has_words)?;
+    let until = until.filter(|_| has_sentences)?;
     report_early_ends(story, &until, reader)?;
     report_times(story, &until, &does, reader)?;
 
-    let mut meanings = Vec::new();
+    let mut parsed_beats = Vec::new();
     for ((until, does), look) in until.into_iter().zip(does).zip(looks) {
-        let meaning = does.zip(look).map(|(does, mut look)| {
+        let parsed = does.zip(look).map(|(does, mut look)| {
             if look.is_empty() {
                 look = stands_out(rules, &until, &does);
             }
             Meaning { does, until, look }
         });
-        meanings.push(meaning);
+        parsed_beats.push(parsed);
     }
 
-    Some(meanings)
+    Some(parsed_beats)
 }
 
 /// Reports an `eventually` claim in any beat but the last. Nothing can follow a run that repeats
 /// forever.
 fn report_early_ends(story: &[WrittenBeat], until: &[Vec<Until>], reader: &Reader) -> Option<()> {
-    let mut is_right = true;
+    let mut is_valid = true;
     for (beat, until) in story.iter().zip(until).rev().skip(1) {
         let mut conditions = until.iter().zip(&beat.until);
-        let ends = conditions.find(|(it, _)| matches!(it, Until::Never(_)));
-        let Some((_, written)) = ends else { continue };
+        let endless = conditions.find(|(condition, _)| matches!(condition, Until::Never(_)));
+        let Some((_, raw)) = endless else { continue };
 
-        let message = format!("`{}` can only end a story", written.value);
+        let message = format!("`{}` can only end a story", raw.value);
         let help = "move it to the last sentence: what repeats forever has nothing after it";
-        reader.mistake(&written.place, message, help);
-        is_right = false;
+        reader.mistake(&raw.place, message, help);
+        is_valid = false;
     }
-    is_right.then_some(())
+    is_valid.then_some(())
 }
 
 /// Reports a duration that is not the last condition of its beat. Warns about click times in beats
@@ -115,52 +115,51 @@ fn report_times(
     does: &[Option<Vec<Intervention>>],
     reader: &Reader,
 ) -> Option<()> {
-    let mut is_right = true;
+    let mut is_valid = true;
     for ((beat, until), does) in story.iter().zip(until).zip(does) {
-        let time = until.iter().position(|it| matches!(it, Until::Time(_)));
+        let time = until
+            .iter()
+            .position(|condition| matches!(condition, Until::Time(_)));
         if let Some(time) = time.filter(|time| time + 1 < until.len()) {
-            let written = &beat.until[time];
-            let message = format!(
-                "`{}` is not the last thing that this waits for",
-                written.value
-            );
-            reader.mistake(&written.place, message, "write it at the end of the list");
-            is_right = false;
+            let raw = &beat.until[time];
+            let message = format!("`{}` is not the last thing that this waits for", raw.value);
+            reader.mistake(&raw.place, message, "write it at the end of the list");
+            is_valid = false;
         }
 
         let clicks = does.iter().flatten().zip(&beat.does);
-        for (deed, written) in clicks.filter(|_| time.is_none()) {
-            if matches!(deed, Intervention::Click(click) if click.at.is_some()) {
+        for (intervention, raw) in clicks.filter(|_| time.is_none()) {
+            if matches!(intervention, Intervention::Click(click) if click.at.is_some()) {
                 let help = "remove `@ …`: the build works out when things happen";
-                reader.warning(&written.place, "a story needs no times", help);
+                reader.warning(&raw.place, "a story needs no times", help);
             }
         }
     }
-    is_right.then_some(())
+    is_valid.then_some(())
 }
 
 /// Parses an item of `do`: either `ACTOR gets MESSAGE` or a click.
-fn deed(deed: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option<Intervention> {
-    if let Some((who, message)) = deed.value.split_once(" gets ") {
-        let who = each(who.trim(), deed, rules, reader);
-        let (message, from) = message_from(message, deed, rules, reader)?;
+fn deed(raw: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Option<Intervention> {
+    if let Some((who, message)) = raw.value.split_once(" gets ") {
+        let who = each(who.trim(), raw, rules, reader);
+        let (message, from) = message_from(message, raw, rules, reader)?;
         return Some(Intervention::Gets(who?, message, from));
     }
 
-    clicks::read(deed, rules, reader).map(Intervention::Click)
+    clicks::read(raw, rules, reader).map(Intervention::Click)
 }
 
 /// Parses a message and its optional sender: `vote`, `vote 3`, or `vote from acceptor 2`. Errors
 /// point at `context`, the string that contains `text`.
 fn message_from(
     text: &str,
-    place: &Placed<String>,
+    context: &Placed<String>,
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<(WrittenMessage, Option<ActorId>)> {
     let (message, from) = match text.split_once(" from ") {
         Some((name, from)) => {
-            let from = clicks::actor(from.trim(), place, rules, reader)?;
+            let from = clicks::actor(from.trim(), context, rules, reader)?;
             (name.trim(), Some(from))
         }
         None => (text.trim(), None),
@@ -172,17 +171,17 @@ fn message_from(
         .filter(|(_, values)| !values.starts_with("and "));
     let (name, values) = value.unwrap_or((message, ""));
 
-    let all = &rules.program.messages;
-    let Some(message) = all.iter().position(|known| known == name) else {
+    let message_names = &rules.program.messages;
+    let Some(message) = message_names.iter().position(|known| known == name) else {
         let message = format!("no message is called `{name}`");
 
-        let remedy = if place.value.contains(" and ") {
-            let list = place.value.replace(" and ", "\", \"");
+        let help = if context.value.contains(" and ") {
+            let list = context.value.replace(" and ", "\", \"");
             format!("if you mean several things, write a list: `[\"{list}\"]`").into()
         } else {
-            suggest::remedy(name, all.iter().map(String::as_str))
+            suggest::remedy(name, message_names.iter().map(String::as_str))
         };
-        return reader.mistake(&place.place, message, remedy).none();
+        return reader.mistake(&context.place, message, help).none();
     };
 
     let message = WrittenMessage {
@@ -199,42 +198,42 @@ fn conditions_of(
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<Vec<Vec<Until>>> {
-    let mut texts: Vec<(&str, Place)> = Vec::new();
-    let mut is_whole = true;
-    let mut all: Vec<Vec<Option<Until>>> = Vec::new();
+    let mut expressions: Vec<(&str, Place)> = Vec::new();
+    let mut is_valid = true;
+    let mut per_beat: Vec<Vec<Option<Until>>> = Vec::new();
 
     for beat in story {
-        let mut these = Vec::new();
+        let mut slots = Vec::new();
         for until in &beat.until {
             match condition(until, rules, reader) {
-                Some(Some(known)) => these.push(Some(known)),
+                Some(Some(known)) => slots.push(Some(known)),
                 Some(None) => {
-                    texts.push((&until.value, until.place.clone()));
-                    these.push(None);
+                    expressions.push((&until.value, until.place.clone()));
+                    slots.push(None);
                 }
-                None => is_whole = false,
+                None => is_valid = false,
             }
         }
 
-        all.push(these);
+        per_beat.push(slots);
     }
 
-    let mut conditions = conditions(rules.program, &texts)
-        .map_err(|mistakes| reader.report_all(mistakes))
+    let mut conditions = conditions(rules.program, &expressions)
+        .map_err(|errors| reader.report_all(errors))
         .ok()?
         .into_iter();
 
     // Fill the empty slots with the compiled expressions, which are in the same order.
     let mut filled = Vec::new();
-    for these in all {
-        let these = these.into_iter().map(|until| match until {
+    for slots in per_beat {
+        let slots = slots.into_iter().map(|until| match until {
             Some(known) => Some(known),
             None => Some(Until::Holds(Box::new(conditions.next()?), true)),
         });
-        filled.push(these.collect::<Option<Vec<Until>>>()?);
+        filled.push(slots.collect::<Option<Vec<Until>>>()?);
     }
 
-    is_whole.then_some(filled)
+    is_valid.then_some(filled)
 }
 
 /// Parses an item of `until`. Returns `Some(None)` for an expression in the protocol language,
@@ -271,16 +270,16 @@ fn condition(until: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Optio
         && is_somebody(who, rules)
     {
         let who = each(who.trim(), until, rules, reader)?;
-        let mut chosen = String::new();
+        let mut parameter = String::new();
         for actor in &who {
-            (_, chosen) = clicks::action(*actor, action, until, rules, reader)?;
+            (_, parameter) = clicks::action(*actor, action, until, rules, reader)?;
         }
 
         let name = action.trim().split(' ').next().unwrap_or_default();
         return Some(Some(Until::Does(
             who,
             name.to_string(),
-            show::minus(&chosen),
+            show::minus(&parameter),
         )));
     }
 
@@ -302,9 +301,13 @@ fn condition(until: &Placed<String>, rules: Rules<'_>, reader: &Reader) -> Optio
 }
 
 /// Returns an error message and a help text if only other roles have a rule for `message`.
-fn goes_elsewhere(who: ActorId, message: MessageId, rules: Rules<'_>) -> Option<(String, String)> {
+fn goes_elsewhere(
+    receiver: ActorId,
+    message: MessageId,
+    rules: Rules<'_>,
+) -> Option<(String, String)> {
     let roles = &rules.program.roles;
-    let role = &roles[rules.cluster.role(who)];
+    let role = &roles[rules.cluster.role(receiver)];
     if role.rules_for(message).next().is_some() {
         return None;
     }
@@ -313,22 +316,22 @@ fn goes_elsewhere(who: ActorId, message: MessageId, rules: Rules<'_>) -> Option<
         .iter()
         .find(|role| role.rules_for(message).next().is_some())?;
     let name = &rules.program.messages[message];
-    let mistake = format!("`{name}` goes to {}, not to {}", to.plural, role.plural);
+    let error = format!("`{name}` goes to {}, not to {}", to.plural, role.plural);
     let help = format!("write `{} gets {name}`, or choose another message", to.name);
-    Some((mistake, help))
+    Some((error, help))
 }
 
 /// Returns whether `text` starts with the name of a role. This tells `node 1: help` from an
 /// expression with a colon, such as `all a in acceptors: …`.
-fn is_somebody(who: &str, rules: Rules<'_>) -> bool {
-    let role = who.trim().split(' ').next().unwrap_or_default();
+fn is_somebody(text: &str, rules: Rules<'_>) -> bool {
+    let role = text.trim().split(' ').next().unwrap_or_default();
     rules.program.role(role).is_some()
 }
 
 /// Resolves the name of an actor to that actor, and the name of a role to all its actors.
 fn each(
     who: &str,
-    place: &Placed<String>,
+    context: &Placed<String>,
     rules: Rules<'_>,
     reader: &Reader,
 ) -> Option<Vec<ActorId>> {
@@ -341,29 +344,29 @@ fn each(
         return Some(vec![actor]);
     }
 
-    let mut nobody = clicks::nobody(who, place, rules);
+    let mut error = clicks::nobody(who, context, rules);
     // Roles are valid here too, so the quick fix offers them.
-    if let Some(instead) = nobody.help.as_mut().and_then(|it| it.instead.as_mut()) {
+    if let Some(suggestion) = error.help.as_mut().and_then(|help| help.instead.as_mut()) {
         let roles = rules.program.roles.iter().map(|role| role.name.clone());
-        instead.known.extend(roles);
+        suggestion.known.extend(roles);
     }
-    reader.report(nobody).none()
+    reader.report(error).none()
 }
 
 /// Returns the actors to highlight in a beat without `look`: those that its conditions single out,
 /// or else those that act, receive, crash or restart in its `do`.
 fn stands_out(rules: Rules<'_>, until: &[Until], does: &[Intervention]) -> Vec<ActorId> {
-    let mut all = BTreeSet::new();
+    let mut actors = BTreeSet::new();
     for until in until {
         match until {
-            Until::Gets(who, ..) | Until::Does(who, ..) if who.len() == 1 => all.extend(who),
-            Until::Holds(claim, _) => all.extend(named_in(rules, claim)),
+            Until::Gets(who, ..) | Until::Does(who, ..) if who.len() == 1 => actors.extend(who),
+            Until::Holds(claim, _) => actors.extend(named_in(rules, claim)),
             _ => {}
         }
     }
 
-    if all.is_empty() {
-        all.extend(does.iter().filter_map(|deed| match deed {
+    if actors.is_empty() {
+        actors.extend(does.iter().filter_map(|intervention| match intervention {
             Intervention::Gets(who, ..) => (who.len() == 1).then(|| who[0]),
             Intervention::Click(click) => match &click.act {
                 WrittenAct::Do(who, ..)
@@ -374,18 +377,18 @@ fn stands_out(rules: Rules<'_>, until: &[Until], does: &[Intervention]) -> Vec<A
             },
         }));
     }
-    all.into_iter().collect()
+    actors.into_iter().collect()
 }
 
 /// Returns the actors that a claim names by number, as in `proposer(1).request = 1`.
 fn named_in(rules: Rules<'_>, claim: &Claim) -> Vec<ActorId> {
-    let mut all = Vec::new();
+    let mut actors = Vec::new();
     visit::expressions(&claim.condition.body, &mut |expr| {
         if let Expr::Actor(role, number) = expr
             && let Expr::Value(Value::Number(number)) = **number
         {
-            all.extend(rules.cluster.actor(*role, number));
+            actors.extend(rules.cluster.actor(*role, number));
         }
     });
-    all
+    actors
 }

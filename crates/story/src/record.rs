@@ -81,58 +81,65 @@ impl Display for Unwritten {
 /// # Errors
 ///
 /// If no script makes the build find this run.
-pub fn record(stage: Stage<'_>, goes_on: bool, parts: &[Part]) -> Result<Vec<Wording>, Unwritten> {
-    let worlds = worlds(stage, parts);
+pub fn record(
+    config: Stage<'_>,
+    run_continues: bool,
+    beats: &[Part],
+) -> Result<Vec<Wording>, Unwritten> {
+    let worlds = worlds(config, beats);
     let mut writers: Vec<Writer<'_, '_>> = Vec::new();
-    let mut all: Vec<Wording> = Vec::new();
-    let mut solver = Solver::new(stage);
+    let mut scripts: Vec<Wording> = Vec::new();
+    let mut solver = Solver::new(config);
     solver.is_draft = true;
 
-    for (nth, part) in parts.iter().enumerate() {
+    for (index, beat) in beats.iter().enumerate() {
         // Share the remaining budget evenly among the remaining beats.
-        let left = STEPS_MAX.saturating_sub(solver.played);
+        let steps_left = STEPS_MAX.saturating_sub(solver.played);
         let mut writer = Writer {
-            stage,
-            played_max: solver.played + left / (parts.len() - nth),
+            stage: config,
+            played_max: solver.played + steps_left / (beats.len() - index),
             before: solver,
-            wanted: order(stage.rules, &part.events),
+            wanted: order(config.rules, &beat.events),
             meanings: BTreeMap::new(),
-            states: [&worlds[nth], &worlds[nth + 1]],
-            is_last: nth + 1 == parts.len() && !goes_on,
+            states: [&worlds[index], &worlds[index + 1]],
+            is_last: index + 1 == beats.len() && !run_continues,
         };
-        let draft = writer.write(part);
+        let draft = writer.write(beat);
         let played = writer.before.played;
         writers.push(writer);
 
         // Nobody wants to read a long list of conditions.
-        let is_short = |draft: &Draft<'_>| draft.conditions(part, stage.rules) <= CONDITIONS_MAX;
-        let kept = if draft.as_ref().is_ok_and(is_short) {
+        let is_short = |draft: &Draft<'_>| draft.conditions(beat, config.rules) <= CONDITIONS_MAX;
+        let timed = if draft.as_ref().is_ok_and(is_short) {
             None
         } else {
-            keep(&mut writers, parts)
+            keep(&mut writers, beats)
         };
-        solver = if let Some((kept, after)) = kept {
-            all.truncate(nth + 1 - kept.len());
-            all.extend(kept);
+        solver = if let Some((timed, after)) = timed {
+            scripts.truncate(index + 1 - timed.len());
+            scripts.extend(timed);
             after
         } else {
-            let draft = draft.map_err(|why| Unwritten { nth, why })?;
-            all.push(draft.wording);
+            let draft = draft.map_err(|reason| Unwritten {
+                nth: index,
+                why: reason,
+            })?;
+            scripts.push(draft.wording);
             draft.after
         };
         solver.played = played;
     }
-    Ok(all)
+    Ok(scripts)
 }
 
 /// Returns the recorded states before the first beat and after each beat.
-fn worlds(stage: Stage<'_>, parts: &[Part]) -> Vec<World> {
-    let mut worlds = vec![stage.opening.clone()];
-    for part in parts {
+fn worlds(config: Stage<'_>, beats: &[Part]) -> Vec<World> {
+    let mut worlds = vec![config.opening.clone()];
+    for beat in beats {
         let mut world = worlds[worlds.len() - 1].clone();
-        for event in &part.events {
+        for event in &beat.events {
             // The step succeeded when it was recorded, so it cannot fail here.
-            let _ = world.apply(stage.rules, event.step);
+            let _ = world.apply(config.rules, event.step);
         }
         worlds.push(world);
     }
@@ -141,7 +148,7 @@ fn worlds(stage: Stage<'_>, parts: &[Part]) -> Vec<World> {
 
 /// Scripts the last beat with its recorded times, along with as few beats before it as necessary.
 /// Returns their scripts, and the solver after them.
-fn keep<'a>(writers: &mut [Writer<'a, '_>], parts: &[Part]) -> Option<(Vec<Wording>, Solver<'a>)> {
+fn keep<'a>(writers: &mut [Writer<'a, '_>], beats: &[Part]) -> Option<(Vec<Wording>, Solver<'a>)> {
     // Time only drives a run if actors act by themselves.
     if writers[0].stage.drive != Drive::Auto {
         return None;
@@ -151,10 +158,11 @@ fn keep<'a>(writers: &mut [Writer<'a, '_>], parts: &[Part]) -> Option<(Vec<Wordi
     for first in (0..=last).rev() {
         for unit in UNITS_MS {
             // An attempt overwrites the writers' solvers, so save them for the next one.
-            let before: Vec<Solver<'_>> = writers.iter().map(|it| it.before.clone()).collect();
-            let kept = in_time(&mut writers[first..], &parts[..=last], unit);
-            if kept.is_some() {
-                return kept;
+            let before: Vec<Solver<'_>> =
+                writers.iter().map(|other| other.before.clone()).collect();
+            let scripts = in_time(&mut writers[first..], &beats[..=last], unit);
+            if scripts.is_some() {
+                return scripts;
             }
             for (writer, before) in writers.iter_mut().zip(before) {
                 writer.before = before;
@@ -168,19 +176,19 @@ fn keep<'a>(writers: &mut [Writer<'a, '_>], parts: &[Part]) -> Option<(Vec<Wordi
 /// that changes the run.
 fn in_time<'a>(
     writers: &mut [Writer<'a, '_>],
-    parts: &[Part],
-    unit: u32,
+    beats: &[Part],
+    unit_ms: u32,
 ) -> Option<(Vec<Wording>, Solver<'a>)> {
-    let (earlier, parts) = parts.split_at(parts.len() - writers.len());
-    let begins = earlier.last().map_or(0, |part| part.end);
-    let rounded = |time: u32| (time.saturating_sub(begins) + unit / 2) / unit * unit;
+    let (earlier, beats) = beats.split_at(beats.len() - writers.len());
+    let origin_ms = earlier.last().map_or(0, |beat| beat.end);
+    let rounded = |time: u32| (time.saturating_sub(origin_ms) + unit_ms / 2) / unit_ms * unit_ms;
 
-    let mut all = Vec::new();
+    let mut scripts = Vec::new();
     let mut start = 0;
     let mut solver = writers[0].before.clone();
-    for (writer, part) in writers.iter_mut().zip(parts) {
-        let end = rounded(part.end);
-        let clicks: Vec<String> = part
+    for (writer, beat) in writers.iter_mut().zip(beats) {
+        let end = rounded(beat.end);
+        let clicks: Vec<String> = beat
             .events
             .iter()
             .filter_map(|event| {
@@ -196,11 +204,11 @@ fn in_time<'a>(
         writer.before = solver;
         writer.played_max = usize::MAX;
         let draft = writer.draft(&clicks, &[seconds(end - start)])?;
-        all.push(draft.wording);
+        scripts.push(draft.wording);
         solver = draft.after;
         start = end;
     }
-    Some((all, solver))
+    Some((scripts, solver))
 }
 
 /// Formats a time as authors write it: `5 s`, `1.2 s`.
@@ -323,7 +331,7 @@ type Did = (
 type Order = BTreeMap<ActorId, Vec<Did>>;
 
 fn order(rules: Rules<'_>, events: &[Event]) -> Order {
-    let mut order = Order::new();
+    let mut histories = Order::new();
     for Event { step, happened, .. } in events {
         if is_no_event(rules, *step, happened) {
             continue;
@@ -335,10 +343,13 @@ fn order(rules: Rules<'_>, events: &[Event]) -> Order {
         };
         let envelope = happened.envelope.as_ref();
         let message = envelope.map(|envelope| (envelope.from, envelope.message.clone()));
-        let did = (fault, message, happened.rule, happened.chosen.clone());
-        order.entry(happened.actor).or_default().push(did);
+        let actor_event = (fault, message, happened.rule, happened.chosen.clone());
+        histories
+            .entry(happened.actor)
+            .or_default()
+            .push(actor_event);
     }
-    order
+    histories
 }
 
 /// Returns whether a step is a delivery in which the message is only lost or queued.
@@ -363,10 +374,10 @@ impl Draft<'_> {
     }
 
     /// Counts the conditions, and the items of `do` that could have happened by themselves.
-    fn conditions(&self, part: &Part, rules: Rules<'_>) -> usize {
-        let phrases = part.events.iter().filter_map(|event| phrase(rules, event));
-        let asked = phrases.filter(|phrase| phrase.is_asked).count();
-        self.size().saturating_sub(asked)
+    fn conditions(&self, beat: &Part, rules: Rules<'_>) -> usize {
+        let phrases = beat.events.iter().filter_map(|event| phrase(rules, event));
+        let n_manual = phrases.filter(|phrase| phrase.is_asked).count();
+        self.size().saturating_sub(n_manual)
     }
 }
 
@@ -389,13 +400,15 @@ struct Writer<'a, 'w> {
 
 impl<'a> Writer<'a, '_> {
     /// Returns a short script that reproduces `beat`, or the reason why there is none.
-    fn write(&mut self, part: &Part) -> Result<Draft<'a>, String> {
-        let earlier = part.earlier.as_ref();
-        if let Some(draft) = earlier.and_then(|earlier| self.draft(&earlier.does, &earlier.until)) {
+    fn write(&mut self, beat: &Part) -> Result<Draft<'a>, String> {
+        let existing = beat.earlier.as_ref();
+        if let Some(draft) =
+            existing.and_then(|existing| self.draft(&existing.does, &existing.until))
+        {
             return Ok(draft);
         }
 
-        let phrases: Vec<(Phrase, bool)> = part
+        let phrases: Vec<(Phrase, bool)> = beat
             .events
             .iter()
             .filter_map(|event| {
@@ -403,13 +416,13 @@ impl<'a> Writer<'a, '_> {
                 Some((phrase, self.is_at_once(event)))
             })
             .collect();
-        let conditions = self.conditions(&part.events);
-        let deeds: Vec<&Phrase> = phrases
+        let conditions = self.conditions(&beat.events);
+        let actions: Vec<&Phrase> = phrases
             .iter()
             .filter(|(_, is_at_once)| !is_at_once)
             .map(|(phrase, _)| phrase)
             .collect();
-        let asked: Vec<String> = texts(deeds.iter().copied().filter(|deed| deed.is_asked));
+        let manual: Vec<String> = texts(actions.iter().copied().filter(|action| action.is_asked));
 
         // If the story ends by breaking an invariant, prefer waiting for that.
         let broken = if self.is_last {
@@ -419,13 +432,13 @@ impl<'a> Writer<'a, '_> {
         };
         let draft = broken
             .into_iter()
-            .find_map(|claim| self.draft(&asked, &[claim]))
-            .or_else(|| self.with_one(&asked, &conditions));
+            .find_map(|claim| self.draft(&manual, &[claim]))
+            .or_else(|| self.with_one(&manual, &conditions));
         let draft = match draft {
             Some(draft) => draft,
-            None => self.in_order(&deeds, &conditions)?,
+            None => self.in_order(&actions, &conditions)?,
         };
-        let mut draft = self.shortened(draft, &deeds);
+        let mut draft = self.shortened(draft, &actions);
         draft.wording.until.extend(self.stop());
         Ok(draft)
     }
@@ -455,8 +468,8 @@ impl<'a> Writer<'a, '_> {
     /// Tries `does` without a condition, then with each single condition. Returns the first draft
     /// that works.
     fn with_one(&mut self, does: &[String], conditions: &[String]) -> Option<Draft<'a>> {
-        let none = self.draft(does, &[]);
-        none.or_else(|| {
+        let unconditional = self.draft(does, &[]);
+        unconditional.or_else(|| {
             conditions
                 .iter()
                 .find_map(|until| self.draft(does, from_ref(until)))
@@ -464,22 +477,26 @@ impl<'a> Writer<'a, '_> {
     }
 
     /// Starts from a draft that lists every event in order, and drops those that happen anyway.
-    fn in_order(&mut self, deeds: &[&Phrase], conditions: &[String]) -> Result<Draft<'a>, String> {
-        let everything = self.everything(deeds)?;
+    fn in_order(
+        &mut self,
+        phrases: &[&Phrase],
+        conditions: &[String],
+    ) -> Result<Draft<'a>, String> {
+        let explicit = self.everything(phrases)?;
         let mut draft = self
-            .draft(&everything, &[])
+            .draft(&explicit, &[])
             .ok_or("there is too much to play")?;
 
         let untils = conditions.iter().map(from_ref);
         for until in [&[][..]].into_iter().chain(untils) {
-            let Some(mut shorter) = self.draft(&everything, until) else {
+            let Some(mut shorter) = self.draft(&explicit, until) else {
                 continue;
             };
             // Going backwards keeps the indices of earlier items valid after a removal.
-            for at in (0..everything.len()).rev() {
+            for index in (0..explicit.len()).rev() {
                 let mut does = shorter.wording.does.clone();
-                if !deeds[at].is_asked {
-                    does.remove(at);
+                if !phrases[index].is_asked {
+                    does.remove(index);
                     shorter = self.draft(&does, until).unwrap_or(shorter);
                 }
             }
@@ -492,33 +509,33 @@ impl<'a> Writer<'a, '_> {
 
     /// Lists all events in order, with the arguments of messages only where they are needed to tell
     /// messages apart.
-    fn everything(&mut self, deeds: &[&Phrase]) -> Result<Vec<String>, String> {
-        let plain = texts(deeds.iter().copied());
+    fn everything(&mut self, phrases: &[&Phrase]) -> Result<Vec<String>, String> {
+        let plain = texts(phrases.iter().copied());
         if self.draft(&plain, &[]).is_some() {
             return Ok(plain);
         }
 
-        let mut all: Vec<String> = deeds.iter().map(|deed| deed.exact.clone()).collect();
-        if self.draft(&all, &[]).is_none() {
-            return Err(self.why(&all));
+        let mut items: Vec<String> = phrases.iter().map(|phrase| phrase.exact.clone()).collect();
+        if self.draft(&items, &[]).is_none() {
+            return Err(self.why(&items));
         }
-        for (at, plain) in plain.into_iter().enumerate() {
-            let exact = std::mem::replace(&mut all[at], plain);
-            if self.draft(&all, &[]).is_none() {
-                all[at] = exact;
+        for (index, plain) in plain.into_iter().enumerate() {
+            let exact = std::mem::replace(&mut items[index], plain);
+            if self.draft(&items, &[]).is_none() {
+                items[index] = exact;
             }
         }
-        Ok(all)
+        Ok(items)
     }
 
     /// Returns all conditions that the beat could wait for, shortest first. Among equally short
     /// ones, claims come before registers and registers before events, because they are more likely
     /// to catch a change in the protocol.
     fn conditions(&self, events: &[Event]) -> Vec<String> {
-        let mut all = self.turned(&ClaimKind::Invariant);
-        all.extend(self.turned(&ClaimKind::Goal));
-        all.push("rest".to_string());
-        all.extend(self.changed());
+        let mut candidates = self.turned(&ClaimKind::Invariant);
+        candidates.extend(self.turned(&ClaimKind::Goal));
+        candidates.push("rest".to_string());
+        candidates.extend(self.changed());
 
         // A beat ends as soon as its condition holds, so only the last event of each actor
         // qualifies. The last beat is an exception, because it also delivers the remaining
@@ -534,28 +551,28 @@ impl<'a> Writer<'a, '_> {
             })
             .filter_map(|event| phrase(rules, event));
         for phrase in last.filter(|phrase| !phrase.is_asked) {
-            all.extend(phrase.all.iter().chain(&phrase.shorter).cloned());
-            all.extend([&phrase.text, &phrase.exact].map(String::clone));
+            candidates.extend(phrase.all.iter().chain(&phrase.shorter).cloned());
+            candidates.extend([&phrase.text, &phrase.exact].map(String::clone));
         }
 
-        all.sort_by_key(|text| length(text));
-        let mut known = BTreeSet::new();
-        all.retain(|text| known.insert(text.clone()));
-        all
+        candidates.sort_by_key(|text| length(text));
+        let mut seen = BTreeSet::new();
+        candidates.retain(|text| seen.insert(text.clone()));
+        candidates
     }
 
     /// Returns the names of the goals that the beat reaches or the invariants that it breaks,
     /// depending on `kind`.
     fn turned(&self, kind: &ClaimKind) -> Vec<String> {
         let rules = self.stage.rules;
-        let turns = |claim: &&Claim| {
+        let flips = |claim: &&Claim| {
             let holds = self
                 .states
                 .map(|world| holds_in(rules, &claim.condition, world));
             let was = *kind == ClaimKind::Invariant;
             claim.kind == *kind && holds == [Ok(was), Ok(!was)]
         };
-        let claims = rules.program.claims.iter().filter(turns);
+        let claims = rules.program.claims.iter().filter(flips);
         claims.map(|claim| claim.name.clone()).collect()
     }
 
@@ -564,29 +581,34 @@ impl<'a> Writer<'a, '_> {
     fn changed(&self) -> Vec<String> {
         let cluster = self.stage.rules.cluster;
         let [before, after] = self.states;
-        let mut all = Vec::new();
+        let mut conditions = Vec::new();
 
         for id in self.stage.rules.program.role_ids() {
             let role = &self.stage.rules.program.roles[id];
             let actors: Vec<ActorId> = cluster.of(id).collect();
-            let shown = role.registers.iter().enumerate();
-            for (at, register) in shown.filter(|(_, register)| register.shown.is_some()) {
-                let held = |world: &World, who: ActorId| world.actors[who].registers[at].clone();
-                let has_changed = |actor: &&ActorId| held(before, **actor) != held(after, **actor);
+            let registers = role.registers.iter().enumerate();
+            for (index, register) in registers.filter(|(_, register)| register.shown.is_some()) {
+                let value_in =
+                    |world: &World, who: ActorId| world.actors[who].registers[index].clone();
+                let has_changed =
+                    |actor: &&ActorId| value_in(before, **actor) != value_in(after, **actor);
                 for actor in actors.iter().filter(has_changed) {
                     let (name, number) = (&register.name, cluster.number(*actor));
-                    let value = held(after, *actor);
+                    let value = value_in(after, *actor);
                     let own = format!("{}({number}).{name}", role.name);
-                    all.extend(self.holds(&own, &value));
+                    conditions.extend(self.holds(&own, &value));
 
-                    if actors.len() > 1 && actors.iter().all(|other| held(after, *other) == value) {
+                    if actors.len() > 1
+                        && actors.iter().all(|other| value_in(after, *other) == value)
+                    {
                         let each = self.holds(&format!("a.{name}"), &value);
-                        all.extend(each.map(|each| format!("all a in {}: {each}", role.plural)));
+                        conditions
+                            .extend(each.map(|each| format!("all a in {}: {each}", role.plural)));
                     }
                 }
             }
         }
-        all
+        conditions
     }
 
     /// Returns a condition that `register` has this value or, if the value has no literal, this
@@ -597,7 +619,7 @@ impl<'a> Writer<'a, '_> {
         }
         let count = match value {
             Value::Set(set) => members(*set).count(),
-            Value::List(all) => all.len(),
+            Value::List(items) => items.len(),
             _ => return None,
         };
         Some(format!("count({register}) = {count}"))
@@ -610,9 +632,10 @@ impl<'a> Writer<'a, '_> {
             Value::None | Value::Number(_) | Value::Word(_) => {
                 Some(show::raw(program, cluster, value))
             }
-            Value::List(all) => {
-                let all: Option<Vec<String>> = all.iter().map(|one| self.value(one)).collect();
-                Some(format!("[{}]", all?.join(", ")))
+            Value::List(items) => {
+                let items: Option<Vec<String>> =
+                    items.iter().map(|item| self.value(item)).collect();
+                Some(format!("[{}]", items?.join(", ")))
             }
             _ => None,
         }
@@ -637,19 +660,19 @@ impl<'a> Writer<'a, '_> {
         let is_timed = until.last().is_some_and(|last| duration(last).is_some());
         let stop = self.stop().filter(|_| !is_timed);
         let until = [until, stop.as_slice()].concat();
-        let mut meaning = Meaning::default();
-        for deed in does {
-            meaning.does.extend(self.meant(from_ref(deed), &[])?.does);
+        let mut parsed = Meaning::default();
+        for item in does {
+            parsed.does.extend(self.meant(from_ref(item), &[])?.does);
         }
         for condition in &until {
-            meaning
+            parsed
                 .until
                 .extend(self.meant(&[], from_ref(condition))?.until);
         }
 
         let (sentence, reader) = written(does, &until);
         let mut solver = self.before.clone();
-        let played = solver.beat(1, &sentence, &meaning, self.is_last, &reader);
+        let played = solver.beat(1, &sentence, &parsed, self.is_last, &reader);
         self.before.played = solver.played;
         played.is_ok().then_some(solver)
     }
@@ -657,12 +680,12 @@ impl<'a> Writer<'a, '_> {
     /// Parses items of `do` and `until`. Parsing a condition takes as long as parsing the whole
     /// protocol, so results are cached.
     fn meant(&mut self, does: &[String], until: &[String]) -> Option<Meaning> {
-        let known = self.meanings.entry([does, until].map(<[String]>::to_vec));
-        let meant = known.or_insert_with(|| {
+        let entry = self.meanings.entry([does, until].map(<[String]>::to_vec));
+        let parsed = entry.or_insert_with(|| {
             let (sentence, reader) = written(does, until);
             read::read(&[sentence], self.stage.rules, &reader)?.pop()?
         });
-        meant.clone()
+        parsed.clone()
     }
 
     /// Returns the condition `0 s` if the story ends with messages in flight. Without it, the
@@ -691,39 +714,39 @@ impl<'a> Writer<'a, '_> {
     }
 
     /// Explains why even the explicit list of all events does not reproduce the run.
-    fn why(&mut self, everything: &[String]) -> String {
-        match (1..=everything.len()).find(|nth| self.play(&everything[..*nth], &[]).is_none()) {
-            Some(nth) => format!("`{}` cannot happen here in a story", everything[nth - 1]),
+    fn why(&mut self, items: &[String]) -> String {
+        match (1..=items.len()).find(|count| self.play(&items[..*count], &[]).is_none()) {
+            Some(count) => format!("`{}` cannot happen here in a story", items[count - 1]),
             None => "two messages overtake each other in a way that a story cannot tell".into(),
         }
     }
 
     /// Merges items of `do` into role-wide ones and shortens others, wherever the run stays the
     /// same.
-    fn shortened(&mut self, mut draft: Draft<'a>, deeds: &[&Phrase]) -> Draft<'a> {
+    fn shortened(&mut self, mut draft: Draft<'a>, phrases: &[&Phrase]) -> Draft<'a> {
         // The run is already known, so this takes few steps and needs no budget.
         self.played_max = usize::MAX;
-        for deed in deeds {
+        for phrase in phrases {
             let does = &draft.wording.does;
-            let Some(at) = does.iter().position(|text| *text == deed.text) else {
+            let Some(index) = does.iter().position(|text| *text == phrase.text) else {
                 continue;
             };
 
             let mut shorter = Vec::new();
-            for all in &deed.all {
+            for role_wide in &phrase.all {
                 let mut merged: Vec<String> = does
                     .iter()
-                    .filter(|text| !belongs(deeds, text, all))
+                    .filter(|text| !belongs(phrases, text, role_wide))
                     .cloned()
                     .collect();
                 if merged.len() + 1 < does.len() {
-                    merged.insert(at.min(merged.len()), all.clone());
+                    merged.insert(index.min(merged.len()), role_wide.clone());
                     shorter.push(merged);
                 }
             }
-            for short in &deed.shorter {
+            for short in &phrase.shorter {
                 let mut does = does.clone();
-                does[at].clone_from(short);
+                does[index].clone_from(short);
                 shorter.push(does);
             }
 
@@ -740,10 +763,10 @@ impl<'a> Writer<'a, '_> {
 }
 
 /// Returns whether `text` is one of `phrases` and can be merged into `role_wide`.
-fn belongs(deeds: &[&Phrase], text: &String, all: &String) -> bool {
-    deeds
+fn belongs(phrases: &[&Phrase], text: &String, role_wide: &String) -> bool {
+    phrases
         .iter()
-        .any(|deed| deed.text == *text && deed.all.contains(all))
+        .any(|phrase| phrase.text == *text && phrase.all.contains(role_wide))
 }
 
 /// Returns the number of words in a condition. `rest` says less than others, so it counts as
@@ -760,14 +783,14 @@ fn length(text: &str) -> usize {
 /// discarded.
 fn written(does: &[String], until: &[String]) -> (WrittenBeat, Reader) {
     let source = Source::new("scenes.toml", "");
-    let placed = |text: &String| Placed {
+    let spanned = |text: &String| Placed {
         value: text.clone(),
         place: source.place(0..0),
     };
     let sentence = WrittenBeat {
-        say: placed(&"-".to_string()),
-        does: does.iter().map(placed).collect(),
-        until: until.iter().map(placed).collect(),
+        say: spanned(&"-".to_string()),
+        does: does.iter().map(spanned).collect(),
+        until: until.iter().map(spanned).collect(),
         look: Vec::new(),
     };
     (sentence, Reader::new(&source))

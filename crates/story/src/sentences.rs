@@ -27,30 +27,30 @@ pub fn of_events(
     events: &[Event],
     verdict: Option<&RunVerdict>,
 ) -> Vec<Moment> {
-    let mut story: Vec<Moment> = Vec::new();
-    let broken = verdict;
+    let mut moments: Vec<Moment> = Vec::new();
+    let run_verdict = verdict;
 
-    for (nth, event) in events.iter().enumerate() {
-        let repeats = verdict.is_some_and(|verdict| verdict.repeats_from == Some(nth));
-        let verdict = verdict.filter(|verdict| verdict.event == nth);
+    for (index, event) in events.iter().enumerate() {
+        let repeats = verdict.is_some_and(|verdict| verdict.repeats_from == Some(index));
+        let verdict = verdict.filter(|verdict| verdict.event == index);
 
-        let told = [
+        let parts = [
             repeats.then(|| words.of("repeats").to_string()),
-            sentence(words, rules, event).map(|said| unticked(&said, event.at, broken)),
+            sentence(words, rules, event).map(|text| unticked(&text, event.at, run_verdict)),
             verdict.map(|verdict| verdict.words.clone()),
         ];
-        let sentence = told.into_iter().flatten().collect::<Vec<_>>().join(" ");
+        let sentence = parts.into_iter().flatten().collect::<Vec<_>>().join(" ");
         if sentence.is_empty() {
             continue;
         }
 
         let actor = event.happened.actor;
-        match story.last_mut() {
+        match moments.last_mut() {
             Some(last) if (last.at, last.actor) == (event.at, actor) => {
                 last.sentence.push(' ');
                 last.sentence.push_str(&sentence);
             }
-            _ => story.push(Moment {
+            _ => moments.push(Moment {
                 at: event.at,
                 actor,
                 sentence,
@@ -58,13 +58,13 @@ pub fn of_events(
         }
     }
 
-    story
+    moments
 }
 
 /// Removes the ✓ marks from `text` if a claim is already broken at `time_ms`.
-pub fn unticked(text: &str, at: u32, verdict: Option<&RunVerdict>) -> String {
+pub fn unticked(text: &str, time_ms: u32, verdict: Option<&RunVerdict>) -> String {
     match verdict {
-        Some(verdict) if !verdict.is_goal && verdict.at <= at => text.replace("✓ ", ""),
+        Some(verdict) if !verdict.is_goal && verdict.at <= time_ms => text.replace("✓ ", ""),
         _ => text.to_string(),
     }
 }
@@ -90,45 +90,47 @@ fn plain(words: &Words, rules: Rules<'_>, event: &Event) -> Option<String> {
     if let Some(envelope) = &happened.envelope {
         message = match envelope.shown.as_str() {
             "" => rules.program.messages[envelope.message.name].replace('_', " "),
-            shown => shown.to_string(),
+            label => label.to_string(),
         };
         from = name(envelope.from);
     }
-    let between = [("message", message.as_str()), ("from", &from), ("to", &who)];
+    let arguments = [("message", message.as_str()), ("from", &from), ("to", &who)];
 
     // A rule that never says anything gets a generic sentence, because the picture may still
     // change.
     let role = &rules.program.roles[rules.cluster.role(happened.actor)];
     let rule = happened.rule.map(|rule| &role.rules[rule]);
-    let mute = rule.filter(|rule| !visit::speaks(&rule.body));
+    let silent_rule = rule.filter(|rule| !visit::speaks(&rule.body));
 
     match event.step {
         Step::Actor(fault, _) => Some(words.with(fault.row().sentence, &[("who", &who)])),
         Step::Message(fault, _) => {
-            let what = words.with("message_between", &between);
+            let what = words.with("message_between", &arguments);
             Some(words.with(fault.row().sentence, &[("message", &what)]))
         }
         Step::Deliver(_) if happened.lost => Some(match happened.cut {
             Some(cut) => {
-                let what = words.with("message_between", &between);
+                let what = words.with("message_between", &arguments);
                 let parts = [("who", name(cut)), ("message", what)];
-                let parts = parts.each_ref().map(|(hole, text)| (*hole, text.as_str()));
+                let parts = parts
+                    .each_ref()
+                    .map(|(placeholder, text)| (*placeholder, text.as_str()));
                 words.with("lost_at_cut_off", &parts)
             }
             None => {
-                let what = words.with("message", &between);
+                let what = words.with("message", &arguments);
                 words.with("lost_at_crashed", &[("who", &who), ("message", &what)])
             }
         }),
         Step::Do(..) => {
-            let action = mute?.action()?.replace('_', " ");
+            let action = silent_rule?.action()?.replace('_', " ");
             let chosen = happened.chosen.as_ref().map_or_else(String::new, |value| {
                 format!(" {}", show::parameter(rules.program, rules.cluster, value))
             });
             Some(format!("{who}: {action}{chosen}."))
         }
-        Step::Deliver(_) | Step::Act(_) if mute.is_some() && !happened.sent.is_empty() => {
-            let what = words.with("message", &between);
+        Step::Deliver(_) | Step::Act(_) if silent_rule.is_some() && !happened.sent.is_empty() => {
+            let what = words.with("message", &arguments);
             Some(words.with("gets", &[("who", &who), ("message", &what)]))
         }
         _ => None,

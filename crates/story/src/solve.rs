@@ -43,33 +43,36 @@ pub type Missing = (ClaimId, Vec<Step>);
 /// Unless `run_continues` after the story, the last beat also delivers the remaining messages.
 pub fn solve(
     story: &[WrittenBeat],
-    stage: Stage<'_>,
-    goes_on: bool,
+    config: Stage<'_>,
+    run_continues: bool,
     reader: &Reader,
 ) -> Option<(Beats, Option<Missing>)> {
-    let meanings = read::read(story, stage.rules, reader)?;
-    let mut solver = Solver::new(stage);
+    let parsed_beats = read::read(story, config.rules, reader)?;
+    let mut solver = Solver::new(config);
 
     let mut beats = Vec::new();
-    for (nth, (written, meaning)) in (1..).zip(story.iter().zip(meanings)) {
-        let meaning = meaning?;
+    for (beat_number, (raw, parsed)) in (1..).zip(story.iter().zip(parsed_beats)) {
+        let parsed = parsed?;
         let before = solver.steps.len();
-        let is_last = nth == story.len() && !goes_on;
-        let played = solver.beat(nth, written, &meaning, is_last, reader);
+        let is_last = beat_number == story.len() && !run_continues;
+        let played = solver.beat(beat_number, raw, &parsed, is_last, reader);
         played.ok()?;
 
         // Keep explicit deliveries as conditions too: if a line of the protocol is left out, the
         // message may no longer exist.
-        let gets = meaning.does.into_iter().filter_map(|deed| match deed {
-            Intervention::Gets(who, message, from) => Some(Until::Gets(who, message, from)),
-            Intervention::Click(_) => None,
-        });
+        let deliveries = parsed
+            .does
+            .into_iter()
+            .filter_map(|intervention| match intervention {
+                Intervention::Gets(who, message, from) => Some(Until::Gets(who, message, from)),
+                Intervention::Click(_) => None,
+            });
         let beat = Beat {
-            say: Some(written.say.clone()),
+            say: Some(raw.say.clone()),
             html: String::new(),
-            text: without_markup(&written.say.value),
-            look: meaning.look,
-            until: gets.chain(meaning.until).collect(),
+            text: without_markup(&raw.say.value),
+            look: parsed.look,
+            until: deliveries.chain(parsed.until).collect(),
             pace: solver.pace.take(),
         };
         beats.push((beat, solver.steps[before..].to_vec()));
@@ -132,13 +135,13 @@ struct Node {
 
 impl<'a> Solver<'a> {
     /// Creates a solver in the opening state of a run.
-    pub(super) fn new(stage: Stage<'a>) -> Solver<'a> {
+    pub(super) fn new(config: Stage<'a>) -> Solver<'a> {
         Solver {
-            stage,
-            rules: stage.rules,
-            drive: stage.drive,
-            opening: stage.opening,
-            world: stage.opening.clone(),
+            stage: config,
+            rules: config.rules,
+            drive: config.drive,
+            opening: config.opening,
+            world: config.opening.clone(),
             steps: Vec::new(),
             done: Vec::new(),
             missing: None,
@@ -153,50 +156,51 @@ impl<'a> Solver<'a> {
     /// Plays one beat. `beat_number` is 1-based, and only used in messages.
     pub(super) fn beat(
         &mut self,
-        nth: usize,
-        written: &WrittenBeat,
+        beat_number: usize,
+        raw: &WrittenBeat,
         Meaning { does, until, .. }: &Meaning,
         is_last: bool,
         reader: &Reader,
     ) -> Read<()> {
         let rules = self.rules;
-        let place = &written.say.place;
+        let span = &raw.say.place;
         let report =
-            |fault: RuntimeError| reader.report(mistakes::fault(rules.program, &fault, place));
+            |error: RuntimeError| reader.report(mistakes::fault(rules.program, &error, span));
 
         self.done.clear();
         self.pace = None;
         self.settle().map_err(report)?;
 
         // If actors act by themselves, clicks can be placed at times within the beat's duration.
-        let is_click = |deed: &Intervention| matches!(deed, Intervention::Click(_));
-        let goes_on = self.drive == Drive::Auto && does.iter().all(is_click);
-        let idle = match until[..] {
-            [Until::Time(ms)] if goes_on => self.go_on(does, ms),
+        let is_click = |intervention: &Intervention| matches!(intervention, Intervention::Click(_));
+        let clicks_are_timed = self.drive == Drive::Auto && does.iter().all(is_click);
+        let ineffective = match until[..] {
+            [Until::Time(ms)] if clicks_are_timed => self.go_on(does, ms),
             _ => self.do_all(does),
         };
-        if let Some(idle) = idle.map_err(report)? {
-            let (deed, written) = (&does[idle], &written.does[idle]);
-            let mistake = mistakes::does_nothing(rules, &self.world, deed, nth, written);
-            return Err(reader.report(mistake));
+        if let Some(ineffective) = ineffective.map_err(report)? {
+            let (intervention, raw) = (&does[ineffective], &raw.does[ineffective]);
+            let diagnostic =
+                mistakes::does_nothing(rules, &self.world, intervention, beat_number, raw);
+            return Err(reader.report(diagnostic));
         }
         // A pace means that the duration, which is the only condition, has just been played.
         let until = if self.pace.is_some() { &[] } else { &until[..] };
 
-        for (until, written) in until.iter().zip(&written.until) {
+        for (until, raw) in until.iter().zip(&raw.until) {
             let before = self.world.clone();
-            if let Err(why) = self.wait_for(until) {
-                let mistake = match self.too_early(&why, until) {
-                    Some(early) => mistakes::comes_too_late(nth, written, early),
-                    None => why.explain(rules, &self.world, nth, written),
+            if let Err(failure) = self.wait_for(until) {
+                let diagnostic = match self.too_early(&failure, until) {
+                    Some(earlier) => mistakes::comes_too_late(beat_number, raw, earlier),
+                    None => failure.explain(rules, &self.world, beat_number, raw),
                 };
-                return Err(reader.report(mistake));
+                return Err(reader.report(diagnostic));
             }
 
             if !self.is_draft {
                 self.waited.push(Waited {
-                    nth,
-                    written: written.clone(),
+                    nth: beat_number,
+                    written: raw.clone(),
                     until: until.clone(),
                     before,
                 });
@@ -207,19 +211,19 @@ impl<'a> Solver<'a> {
         if self.pace.is_none() {
             if is_last && self.missing.is_none() {
                 let arrived = self.let_arrive();
-                arrived.map_err(|why| {
-                    reader.report(why.explain(rules, &self.world, nth, &written.say))
+                arrived.map_err(|failure| {
+                    reader.report(failure.explain(rules, &self.world, beat_number, &raw.say))
                 })?;
             }
             self.lose_doomed().map_err(report)?;
         }
 
         // Later steps of this beat may have undone an earlier condition.
-        for (until, written) in until.iter().zip(&written.until) {
-            if let Until::Holds(claim, wanted) = until
-                && holds_in(rules, &claim.condition, &self.world) != Ok(*wanted)
+        for (until, raw) in until.iter().zip(&raw.until) {
+            if let Until::Holds(claim, expected) = until
+                && holds_in(rules, &claim.condition, &self.world) != Ok(*expected)
             {
-                return Err(reader.report(mistakes::holds_no_longer(nth, written, *wanted)));
+                return Err(reader.report(mistakes::holds_no_longer(beat_number, raw, *expected)));
             }
         }
         Ok(())
@@ -227,28 +231,28 @@ impl<'a> Solver<'a> {
 
     /// Applies the interventions in order. Stops at the first that has no effect, and returns its
     /// index.
-    fn do_all(&mut self, does: &[Intervention]) -> Computed<Option<usize>> {
-        for (nth, deed) in does.iter().enumerate() {
-            if !self.does(deed)? {
-                return Ok(Some(nth));
+    fn do_all(&mut self, interventions: &[Intervention]) -> Computed<Option<usize>> {
+        for (index, intervention) in interventions.iter().enumerate() {
+            if !self.does(intervention)? {
+                return Ok(Some(index));
             }
         }
         Ok(None)
     }
 
     /// Applies an intervention, and returns whether it had an effect.
-    fn does(&mut self, deed: &Intervention) -> Computed<bool> {
-        let step = match deed {
+    fn does(&mut self, intervention: &Intervention) -> Computed<bool> {
+        let step = match intervention {
             Intervention::Gets(who, message, from) => {
-                let mut did = true;
+                let mut changed = true;
                 for to in who {
-                    did &= self.receives(*to, message, *from)?;
+                    changed &= self.receives(*to, message, *from)?;
                 }
-                return Ok(did);
+                return Ok(changed);
             }
             Intervention::Click(click) => match click.act {
-                WrittenAct::Do(actor, rule, ref chosen) => {
-                    let choice = clicks::choice(self.rules, &self.world, actor, rule, chosen);
+                WrittenAct::Do(actor, rule, ref parameter) => {
+                    let choice = clicks::choice(self.rules, &self.world, actor, rule, parameter);
                     choice.map(|choice| Step::Do(actor, choice))
                 }
                 WrittenAct::Act(Act::Act(actor)) => {
@@ -266,23 +270,23 @@ impl<'a> Solver<'a> {
                         .world
                         .flying
                         .iter()
-                        .find(|it| it.from == from && it.to == to);
-                    oldest.map(|it| Step::Message(fault, it.id))
+                        .find(|envelope| envelope.from == from && envelope.to == to);
+                    oldest.map(|envelope| Step::Message(fault, envelope.id))
                 }
                 WrittenAct::Each(fault, ref who) => {
-                    let mut did = false;
+                    let mut changed = false;
                     for actor in clicks::concerned(fault, who, self.rules, &self.world) {
-                        did |= self.take(Step::Actor(fault, actor))?;
+                        changed |= self.take(Step::Actor(fault, actor))?;
                     }
-                    return Ok(did);
+                    return Ok(changed);
                 }
             },
         };
 
         let Some(step) = step else { return Ok(false) };
-        let does = self.take(step)?;
+        let has_effect = self.take(step)?;
         self.settle()?;
-        Ok(does)
+        Ok(has_effect)
     }
 
     /// Delivers the oldest matching message and lets `to` handle it. Returns `false` if there is
@@ -290,24 +294,24 @@ impl<'a> Solver<'a> {
     fn receives(
         &mut self,
         to: ActorId,
-        message: &WrittenMessage,
+        pattern: &WrittenMessage,
         from: Option<ActorId>,
     ) -> Computed<bool> {
-        let oldest = self.world.flying.iter().find(|it| {
-            let is_from = from.is_none_or(|from| it.from == from);
-            it.to == to && is_from && message.is(self.rules, &it.message)
+        let oldest = self.world.flying.iter().find(|envelope| {
+            let is_from = from.is_none_or(|from| envelope.from == from);
+            envelope.to == to && is_from && pattern.is(self.rules, &envelope.message)
         });
-        let Some(id) = oldest.map(|it| it.id) else {
+        let Some(id) = oldest.map(|envelope| envelope.id) else {
             return Ok(false);
         };
 
-        let does = self.take(Step::Deliver(id))?;
+        let delivered = self.take(Step::Deliver(id))?;
         if let Some(Next::Handle) = self.world.next(self.rules, to, |_| false)? {
             self.take(Step::Act(to))?;
         }
 
         self.settle()?;
-        Ok(does)
+        Ok(delivered)
     }
 
     /// Takes all immediate steps, unless actors wait for clicks.
@@ -326,24 +330,24 @@ impl<'a> Solver<'a> {
 
     /// Takes a step. Returns `false` if it is impossible.
     fn take(&mut self, step: Step) -> Computed<bool> {
-        let Some((world, did)) = stepped(self.rules, &self.world, step)? else {
+        let Some((world, actor_step)) = stepped(self.rules, &self.world, step)? else {
             return Ok(false);
         };
         self.world = world;
         self.steps.push(step);
-        self.done.extend(did);
+        self.done.extend(actor_step);
         self.played += 1;
         Ok(true)
     }
 
     /// Looks for the cause of an unreachable condition: the latest earlier wait before which it was
     /// still reachable.
-    fn too_early(&self, why: &Failure, until: &Until) -> Option<&Waited> {
-        let may_be_late = matches!(why, Failure::Never(_)) && !matches!(until, Until::Never(_));
+    fn too_early(&self, failure: &Failure, until: &Until) -> Option<&Waited> {
+        let may_be_late = matches!(failure, Failure::Never(_)) && !matches!(until, Until::Never(_));
         let earlier = self.waited.iter().rev().take(EARLIER_MAX);
-        earlier.filter(|_| may_be_late).find(|waited| {
+        earlier.filter(|_| may_be_late).find(|wait| {
             let mut solver = Solver::new(self.stage);
-            solver.world = waited.before.clone();
+            solver.world = wait.before.clone();
             solver.wait_for(until).is_ok()
         })
     }
@@ -354,28 +358,44 @@ impl<'a> Solver<'a> {
         match until {
             Until::Gets(who, ..) | Until::Does(who, ..) => {
                 // Whatever has already happened in this beat counts.
-                let mut left: Vec<ActorId> = who.clone();
-                left.retain(|who| !self.done.iter().any(|did| is_such(rules, until, *who, did)));
+                let mut remaining: Vec<ActorId> = who.clone();
+                remaining.retain(|who| {
+                    !self
+                        .done
+                        .iter()
+                        .any(|actor_step| is_such(rules, until, *who, actor_step))
+                });
 
                 // Search for one actor at a time, in whichever order is calmest.
-                while !left.is_empty() {
-                    let is_it = |did: &ActorStep, who: &ActorId| is_such(rules, until, *who, did);
+                while !remaining.is_empty() {
+                    let satisfies = |actor_step: &ActorStep, who: &ActorId| {
+                        is_such(rules, until, *who, actor_step)
+                    };
 
-                    self.search(|nodes, at| {
-                        let did = nodes[at].did.as_ref();
-                        Ok(did.is_some_and(|did| left.iter().any(|who| is_it(did, who))))
+                    self.search(|nodes, index| {
+                        let actor_step = nodes[index].did.as_ref();
+                        Ok(actor_step.is_some_and(|actor_step| {
+                            remaining.iter().any(|who| satisfies(actor_step, who))
+                        }))
                     })?;
 
-                    left.retain(|who| !self.done.last().is_some_and(|did| is_it(did, who)));
+                    remaining.retain(|who| {
+                        !self
+                            .done
+                            .last()
+                            .is_some_and(|actor_step| satisfies(actor_step, who))
+                    });
                 }
                 Ok(())
             }
-            Until::Holds(claim, wanted) => {
+            Until::Holds(claim, expected) => {
                 let condition = &claim.condition;
-                self.search(|all, at| Ok(holds_in(rules, condition, &all[at].world) == Ok(*wanted)))
+                self.search(|tree, index| {
+                    Ok(holds_in(rules, condition, &tree[index].world) == Ok(*expected))
+                })
             }
-            Until::Rest => self.search(|nodes, at| {
-                let world = &nodes[at].world;
+            Until::Rest => self.search(|nodes, index| {
+                let world = &nodes[index].world;
                 Ok(has_arrived(rules, world) && immediate(rules, drive, world)?.is_none())
             }),
             Until::Never(claim) => self.go_on_without(*claim),
@@ -386,14 +406,14 @@ impl<'a> Solver<'a> {
     /// Runs the simulation for `duration_ms`, as if a reader were watching: actors act by
     /// themselves, and many messages travel at once. Clicks come at their times. Returns the index
     /// of the first click that has no effect.
-    fn go_on(&mut self, clicks: &[Intervention], ms: u32) -> Computed<Option<usize>> {
+    fn go_on(&mut self, clicks: &[Intervention], duration_ms: u32) -> Computed<Option<usize>> {
         self.pace = Some(Pace::default());
-        if ms == 0 && clicks.is_empty() {
+        if duration_ms == 0 && clicks.is_empty() {
             return Ok(None);
         }
 
         let opening = self.world.clone();
-        let stage = Stage {
+        let config = Stage {
             drive: Drive::Auto,
             opening: &opening,
             ..self.stage
@@ -405,37 +425,40 @@ impl<'a> Solver<'a> {
         let first = before.as_ref().map_or(0, |run| run.events.len());
         let mut run = match before {
             Some(run) => run,
-            None => Timeline::open(stage)?,
+            None => Timeline::open(config)?,
         };
-        let begins = run.now;
+        let start_ms = run.now;
 
-        for (nth, deed) in clicks.iter().enumerate() {
-            let Intervention::Click(click) = deed else {
+        for (index, intervention) in clicks.iter().enumerate() {
+            let Intervention::Click(click) = intervention else {
                 continue;
             };
-            run.run(stage, timeline::Until::Time(begins + click.at.unwrap_or(0)))?;
+            run.run(
+                config,
+                timeline::Until::Time(start_ms + click.at.unwrap_or(0)),
+            )?;
 
             let mut does_something = false;
             for act in clicks::resolve(&click.act, self.rules, &run) {
-                does_something |= run.click(stage, act)?;
+                does_something |= run.click(config, act)?;
             }
             if !does_something {
-                return Ok(Some(nth));
+                return Ok(Some(index));
             }
         }
 
-        run.run(stage, timeline::Until::Time(begins + ms))?;
-        self.take_all(&run.events[first..], begins, ms);
+        run.run(config, timeline::Until::Time(start_ms + duration_ms))?;
+        self.take_all(&run.events[first..], start_ms, duration_ms);
         self.world = run.world.clone();
         self.running = Some(run);
         Ok(None)
     }
 
     /// Records the events of a timed run that began at `start_ms`.
-    fn take_all(&mut self, events: &[Event], begins: u32, ms: u32) {
+    fn take_all(&mut self, events: &[Event], start_ms: u32, duration_ms: u32) {
         self.pace = Some(Pace {
-            times: events.iter().map(|event| event.at - begins).collect(),
-            ms,
+            times: events.iter().map(|event| event.at - start_ms).collect(),
+            ms: duration_ms,
         });
         self.played += events.len();
         self.steps.extend(events.iter().map(|event| event.step));
@@ -451,16 +474,17 @@ impl<'a> Solver<'a> {
     fn go_on_without(&mut self, claim: ClaimId) -> Result<(), Failure> {
         let (rules, opening) = (self.rules, self.opening);
         let earlier = self.steps.clone();
-        let missing = &rules.program.claims[claim];
-        let from = |steps: &[Step]| forever::goes_on_without(missing, rules, opening, steps);
+        let definition = &rules.program.claims[claim];
+        let loop_start =
+            |steps: &[Step]| forever::goes_on_without(definition, rules, opening, steps);
 
-        self.search(|nodes, at| {
-            let steps = [&earlier[..], &way(nodes, at)].concat();
-            Ok(from(&steps)?.is_some())
+        self.search(|nodes, index| {
+            let steps = [&earlier[..], &way(nodes, index)].concat();
+            Ok(loop_start(&steps)?.is_some())
         })?;
-        let from = from(&self.steps)?.expect("the search has found it");
+        let loop_start = loop_start(&self.steps)?.expect("the search has found it");
 
-        self.missing = Some((claim, self.steps[..from].to_vec()));
+        self.missing = Some((claim, self.steps[..loop_start].to_vec()));
         Ok(())
     }
 
@@ -468,8 +492,8 @@ impl<'a> Solver<'a> {
     /// need clicks, delivered messages may stay queued.
     fn let_arrive(&mut self) -> Result<(), Failure> {
         let (rules, drive) = (self.rules, self.drive);
-        self.search(|nodes, at| {
-            let world = &nodes[at].world;
+        self.search(|nodes, index| {
+            let world = &nodes[index].world;
             let acts = drive.is_automatic() && immediate(rules, drive, world)?.is_some();
             Ok(has_arrived(rules, world) && !acts)
         })
@@ -499,46 +523,47 @@ impl<'a> Solver<'a> {
 
         // The unvisited nodes, by the cost of the path to them.
         let mut nodes = vec![first];
-        let mut rows: BTreeMap<usize, Vec<usize>> = [(0, vec![0])].into();
+        let mut buckets: BTreeMap<usize, Vec<usize>> = [(0, vec![0])].into();
         let mut seen = HashSet::new();
 
-        while let Some((cost, mut row)) = rows.pop_first() {
+        while let Some((cost, mut bucket)) = buckets.pop_first() {
             let mut next = 0;
 
-            while let Some(&at) = row.get(next) {
+            while let Some(&index) = bucket.get(next) {
                 next += 1;
                 // Test before deduplicating: a goal may depend on the step that led to a state, and
                 // not only on the state.
-                if is_goal(&nodes, at)? {
-                    self.go(nodes, at);
+                if is_goal(&nodes, index)? {
+                    self.go(nodes, index);
                     return Ok(());
                 }
 
-                if !seen.insert(hash_of(&nodes[at].world, keeps_order)) {
+                if !seen.insert(hash_of(&nodes[index].world, keeps_order)) {
                     continue;
                 }
                 if seen.len() > states_max {
                     return Err(Failure::TooMany(states_max));
                 }
 
-                for (step, extra) in moves(self.rules, self.drive, &nodes[at].world)? {
+                for (step, step_cost) in moves(self.rules, self.drive, &nodes[index].world)? {
                     self.played += 1;
-                    let Some((world, did)) = stepped(self.rules, &nodes[at].world, step)? else {
+                    let Some((world, actor_step)) = stepped(self.rules, &nodes[index].world, step)?
+                    else {
                         continue;
                     };
                     nodes.push(Node {
                         world,
                         step: Some(step),
-                        did,
-                        before: at,
+                        did: actor_step,
+                        before: index,
                     });
 
                     // A free step extends the current bucket; any other goes into a later one.
                     let node = nodes.len() - 1;
-                    if extra == 0 {
-                        row.push(node);
-                    } else if cost + extra <= COST_MAX {
-                        rows.entry(cost + extra).or_default().push(node);
+                    if step_cost == 0 {
+                        bucket.push(node);
+                    } else if cost + step_cost <= COST_MAX {
+                        buckets.entry(cost + step_cost).or_default().push(node);
                     }
                 }
             }
@@ -547,14 +572,14 @@ impl<'a> Solver<'a> {
     }
 
     /// Appends the path to `nodes[index]` to the run, and continues from that state.
-    fn go(&mut self, mut nodes: Vec<Node>, mut at: usize) {
-        self.steps.extend(way(&nodes, at));
-        self.world = nodes[at].world.clone();
+    fn go(&mut self, mut nodes: Vec<Node>, mut index: usize) {
+        self.steps.extend(way(&nodes, index));
+        self.world = nodes[index].world.clone();
 
         let mut done = Vec::new();
-        while at > 0 {
-            done.extend(nodes[at].did.take());
-            at = nodes[at].before;
+        while index > 0 {
+            done.extend(nodes[index].did.take());
+            index = nodes[index].before;
         }
         self.done.extend(done.into_iter().rev());
     }
@@ -577,14 +602,14 @@ impl<'a> Solver<'a> {
 }
 
 /// Returns the steps from the root to `nodes[index]`.
-fn way(nodes: &[Node], mut at: usize) -> Vec<Step> {
-    let mut way = Vec::new();
-    while let Some(step) = nodes[at].step {
-        way.push(step);
-        at = nodes[at].before;
+fn way(nodes: &[Node], mut index: usize) -> Vec<Step> {
+    let mut path = Vec::new();
+    while let Some(step) = nodes[index].step {
+        path.push(step);
+        index = nodes[index].before;
     }
-    way.reverse();
-    way
+    path.reverse();
+    path
 }
 
 /// Applies a step to a copy of `world`. Returns the new state and what an actor did, or `None` if
@@ -617,40 +642,40 @@ fn did(rules: Rules<'_>, step: Step, happened: &Happened) -> Option<ActorStep> {
     }
 
     let message = envelope.as_ref().map(|envelope| &envelope.message);
-    let waits = matches!(step, Step::Deliver(_))
+    let is_only_queued = matches!(step, Step::Deliver(_))
         && message.is_some_and(|message| is_queued(rules, *actor, message));
 
-    let got = envelope
+    let received = envelope
         .as_ref()
         .map(|envelope| (envelope.message.clone(), envelope.from));
 
-    if *lost || waits || got.is_none() && rule.is_none() {
+    if *lost || is_only_queued || received.is_none() && rule.is_none() {
         return None;
     }
     Some(ActorStep {
         who: *actor,
-        got,
+        got: received,
         rule: *rule,
         chosen: chosen.clone(),
     })
 }
 
 /// Returns whether `actor_step` is what `until` expects of `actor`.
-fn is_such(rules: Rules<'_>, until: &Until, who: ActorId, did: &ActorStep) -> bool {
-    if did.who != who {
+fn is_such(rules: Rules<'_>, until: &Until, actor: ActorId, actor_step: &ActorStep) -> bool {
+    if actor_step.who != actor {
         return false;
     }
-    match (until, &did.got, did.rule) {
-        (Until::Gets(_, message, from), Some((got, sender)), _) => {
-            message.is(rules, got) && from.is_none_or(|from| from == *sender)
+    match (until, &actor_step.got, actor_step.rule) {
+        (Until::Gets(_, message, from), Some((received, sender)), _) => {
+            message.is(rules, received) && from.is_none_or(|from| from == *sender)
         }
-        (Until::Does(_, action, chosen), None, Some(rule)) => {
-            let rule = &rules.program.roles[rules.cluster.role(did.who)].rules[rule];
-            let is_chosen = did
+        (Until::Does(_, action, parameter), None, Some(rule)) => {
+            let rule = &rules.program.roles[rules.cluster.role(actor_step.who)].rules[rule];
+            let parameter_matches = actor_step
                 .chosen
                 .as_ref()
-                .is_some_and(|it| clicks::is_written(rules, it, chosen));
-            rule.action() == Some(action) && (chosen.is_empty() || is_chosen)
+                .is_some_and(|value| clicks::is_written(rules, value, parameter));
+            rule.action() == Some(action) && (parameter.is_empty() || parameter_matches)
         }
         _ => false,
     }
@@ -714,7 +739,7 @@ fn moves(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Vec<(Step, u
     let held = world.flying.iter().filter(|flying| flying.is_held);
     moves.extend(held.map(|held| (Step::Deliver(held.id), HELD_COST)));
 
-    let is_still = arriving.is_empty();
+    let is_network_idle = arriving.is_empty();
     for actor in rules.cluster.actors() {
         if !world.actors[actor].alive {
             continue;
@@ -732,8 +757,8 @@ fn moves(rules: Rules<'_>, drive: Drive, world: &World) -> Computed<Vec<(Step, u
             let cost = match trigger {
                 Trigger::Action { by_hand: true, .. } => continue,
                 Trigger::Action { after: Some(_), .. } if is_busy => continue,
-                Trigger::Action { after: Some(_), .. } => 1 + usize::from(!is_still),
-                _ => usize::from(!is_still),
+                Trigger::Action { after: Some(_), .. } => 1 + usize::from(!is_network_idle),
+                _ => usize::from(!is_network_idle),
             };
             moves.push((Step::Do(actor, choice), cost));
         }
@@ -746,13 +771,13 @@ fn without_markup(text: &str) -> String {
     let mut plain = String::new();
     let mut is_tag = false;
 
-    for letter in text.chars() {
-        match letter {
+    for ch in text.chars() {
+        match ch {
             '>' if is_tag => is_tag = false,
             '<' => is_tag = true,
             '*' | '`' => {}
             _ if is_tag => {}
-            _ => plain.push(letter),
+            _ => plain.push(ch),
         }
     }
     plain

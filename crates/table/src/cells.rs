@@ -28,21 +28,23 @@ pub struct WrittenCell {
 
 impl WrittenCell {
     /// Creates an empty cell at `offset`.
-    pub fn empty(at: usize) -> WrittenCell {
+    pub fn empty(offset: usize) -> WrittenCell {
         WrittenCell {
-            range: at..at,
+            range: offset..offset,
             read: None,
         }
     }
 
     /// Returns its text, without the quotes around it.
-    pub fn text<'a>(&'a self, file: &'a str) -> &'a str {
-        self.read.as_deref().unwrap_or(&file[self.range.clone()])
+    pub fn text<'a>(&'a self, source_text: &'a str) -> &'a str {
+        self.read
+            .as_deref()
+            .unwrap_or(&source_text[self.range.clone()])
     }
 
     /// Replaces its text with the number that the spreadsheet stores, if any: `0.5` for `50%`.
-    pub fn as_number(self, file: &Arc<Source>) -> WrittenCell {
-        let cell = file.place(self.range.clone());
+    pub fn as_number(self, source: &Arc<Source>) -> WrittenCell {
+        let cell = source.place(self.range.clone());
         let number = cell.cell().and_then(|cell| cell.number.clone());
         WrittenCell {
             read: number.or(self.read),
@@ -52,40 +54,40 @@ impl WrittenCell {
 
     /// Creates a cell from unquoted text at offset `start`.
     fn plain(text: &str, start: usize) -> WrittenCell {
-        let read = breakable(apostrophe::strip(text));
+        let decoded = breakable(apostrophe::strip(text));
         WrittenCell {
             range: start..start + text.len(),
             // Both steps can only shorten the text, so the same length means that nothing changed.
-            read: (read.len() != text.len()).then(|| read.into_owned()),
+            read: (decoded.len() != text.len()).then(|| decoded.into_owned()),
         }
     }
 
     /// Returns whether it contains only whitespace.
-    pub fn is_blank(&self, file: &str) -> bool {
-        self.text(file).trim().is_empty()
+    pub fn is_blank(&self, source_text: &str) -> bool {
+        self.text(source_text).trim().is_empty()
     }
 }
 
 /// Splits the row at offset `start`, which may span lines if it has quotes. Returns at least one
 /// cell.
-pub fn row(file: &str, start: usize, separator: char) -> Vec<WrittenCell> {
-    let line = file[start..].split('\n').next().unwrap_or_default();
+pub fn row(source_text: &str, start: usize, separator: char) -> Vec<WrittenCell> {
+    let line = source_text[start..].split('\n').next().unwrap_or_default();
     if line.contains('"')
-        && let Some(cells) = quoted(file, start, separator)
+        && let Some(cells) = quoted(source_text, start, separator)
     {
         return cells;
     }
-    unquoted(file, start, separator)
+    unquoted(source_text, start, separator)
 }
 
 /// Splits the line at offset `start`, treating quotes as ordinary characters.
-pub fn unquoted(file: &str, start: usize, separator: char) -> Vec<WrittenCell> {
-    let line = file[start..].split('\n').next().unwrap_or_default();
-    let mut next = start;
+pub fn unquoted(source_text: &str, start: usize, separator: char) -> Vec<WrittenCell> {
+    let line = source_text[start..].split('\n').next().unwrap_or_default();
+    let mut offset = start;
     let mut cells = Vec::new();
     for text in line.split(separator) {
-        cells.push(WrittenCell::plain(text, next));
-        next += text.len() + separator.len_utf8();
+        cells.push(WrittenCell::plain(text, offset));
+        offset += text.len() + separator.len_utf8();
     }
     cells
 }
@@ -96,12 +98,12 @@ pub fn row_of_sheet(source: &Source, start: usize) -> Vec<WrittenCell> {
     let first = cells.partition_point(|cell| cell.start < start);
 
     let mut row = Vec::new();
-    for (nth, cell) in cells.iter().enumerate().skip(first) {
+    for (index, cell) in cells.iter().enumerate().skip(first) {
         if cell.row != cells[first].row {
             break;
         }
         // Each cell ends with a line break that does not belong to it.
-        let end = cells.get(nth + 1).map_or(text.len(), |next| next.start) - 1;
+        let end = cells.get(index + 1).map_or(text.len(), |next| next.start) - 1;
         row.push(WrittenCell::plain(&text[cell.start..end], cell.start));
     }
     row
@@ -109,40 +111,40 @@ pub fn row_of_sheet(source: &Source, start: usize) -> Vec<WrittenCell> {
 
 /// Splits the row at offset `start` as CSV. Returns `None` if serializing the cells does not
 /// reproduce the source, which means that somebody typed the quotes as part of the text.
-fn quoted(file: &str, start: usize, separator: char) -> Option<Vec<WrittenCell>> {
+fn quoted(source_text: &str, start: usize, separator: char) -> Option<Vec<WrittenCell>> {
     let mut reader = csv::ReaderBuilder::new()
         .delimiter(u8::try_from(separator).expect("separators are ASCII"))
         .flexible(true)
         .has_headers(false)
         .terminator(csv::Terminator::Any(b'\n'))
         .buffer_capacity(1 << 10)
-        .from_reader(&file.as_bytes()[start..]);
+        .from_reader(&source_text.as_bytes()[start..]);
 
     let mut record = csv::StringRecord::new();
     reader
         .read_record(&mut record)
         .expect("text in memory can be read");
 
-    let mut next = start;
+    let mut offset = start;
     let mut cells = Vec::with_capacity(record.len());
     for text in &record {
         // The CSV parser accepts stray quotes and gives no offsets for fields. Serializing each
         // field again both detects those quotes and yields its length.
-        let rest = &file[next..];
+        let rest = &source_text[offset..];
         let is_quoted = rest.starts_with('"');
         let quoted = is_quoted.then(|| format!("\"{}\"", text.replace('"', "\"\"")));
-        let written = quoted.as_deref().unwrap_or(text);
-        let after = rest.strip_prefix(written)?;
+        let serialized = quoted.as_deref().unwrap_or(text);
+        let after = rest.strip_prefix(serialized)?;
         if !after.is_empty() && !after.starts_with([separator, '\n']) {
             return None;
         }
 
-        let read = breakable(apostrophe::strip(text));
+        let decoded = breakable(apostrophe::strip(text));
         cells.push(WrittenCell {
-            range: next..next + written.len(),
-            read: (read.len() != written.len()).then(|| read.into_owned()),
+            range: offset..offset + serialized.len(),
+            read: (decoded.len() != serialized.len()).then(|| decoded.into_owned()),
         });
-        next += written.len() + 1;
+        offset += serialized.len() + 1;
     }
     Some(cells)
 }
@@ -151,8 +153,8 @@ fn quoted(file: &str, start: usize, separator: char) -> Option<Vec<WrittenCell>>
 /// a title would wrap in the middle of words. An occasional one, as in `10 km`, is deliberate and
 /// stays.
 pub fn breakable(text: &str) -> Cow<'_, str> {
-    let replaced = text.matches(NO_BREAK_SPACE).count();
-    if replaced >= REPLACED_MIN && replaced > text.matches(' ').count() {
+    let n_no_break = text.matches(NO_BREAK_SPACE).count();
+    if n_no_break >= REPLACED_MIN && n_no_break > text.matches(' ').count() {
         Cow::Owned(text.replace(NO_BREAK_SPACE, " "))
     } else {
         Cow::Borrowed(text)
@@ -165,7 +167,7 @@ mod tests {
 
     #[test]
     fn quotes_of_a_spreadsheet_are_removed_and_those_of_people_stay() {
-        for (file, expected) in [
+        for (source_text, expected) in [
             ("a\tb\n", vec!["a", "b"]),
             ("\t\n", vec!["", ""]),
             ("\"a, b\"\t\"\"\t\"\"\"\"\n", vec!["a, b", "", "\""]),
@@ -183,23 +185,26 @@ mod tests {
             ("\"a\tb\nc", vec!["\"a", "b"]),
             ("'=a\t\"'- b\"\t'c\n", vec!["=a", "- b", "'c"]),
         ] {
-            let cells = row(file, 0, '\t');
-            let texts: Vec<&str> = cells.iter().map(|cell| cell.text(file)).collect();
-            assert_eq!(texts, expected, "{file:?}");
+            let cells = row(source_text, 0, '\t');
+            let texts: Vec<&str> = cells.iter().map(|cell| cell.text(source_text)).collect();
+            assert_eq!(texts, expected, "{source_text:?}");
         }
     }
 
     #[test]
     fn a_cell_of_a_spreadsheet_may_have_tabs_and_line_breaks() {
-        let file = "a\t\"one\ttwo\nthree\tfour\nfive\tsix\"\nb\tc\n";
-        let cells = row(file, 0, '\t');
+        let source_text = "a\t\"one\ttwo\nthree\tfour\nfive\tsix\"\nb\tc\n";
+        let cells = row(source_text, 0, '\t');
         assert_eq!(cells.len(), 2);
-        assert_eq!(cells[1].text(file), "one\ttwo\nthree\tfour\nfive\tsix");
+        assert_eq!(
+            cells[1].text(source_text),
+            "one\ttwo\nthree\tfour\nfive\tsix"
+        );
     }
 
     #[test]
     fn cells_may_end_at_commas_and_semicolons() {
-        for (file, separator, expected) in [
+        for (source_text, separator, expected) in [
             ("a,b\tc;d\n", ',', vec!["a", "b\tc;d"]),
             (
                 "\"a, b\",\"one, two\nthree, four\"\n",
@@ -213,15 +218,15 @@ mod tests {
                 vec!["say \"no\"", " or \"yes\""],
             ),
         ] {
-            let cells = row(file, 0, separator);
-            let texts: Vec<&str> = cells.iter().map(|cell| cell.text(file)).collect();
-            assert_eq!(texts, expected, "{file:?}");
+            let cells = row(source_text, 0, separator);
+            let texts: Vec<&str> = cells.iter().map(|cell| cell.text(source_text)).collect();
+            assert_eq!(texts, expected, "{source_text:?}");
         }
     }
 
     #[test]
     fn spaces_of_a_word_processor_are_ordinary_if_there_are_no_others() {
-        for (file, expected) in [
+        for (source_text, expected) in [
             ("Who\u{a0}has\u{a0}the\u{a0}lock?", "Who has the lock?"),
             (
                 "It is 10\u{a0}km to the next town",
@@ -229,7 +234,7 @@ mod tests {
             ),
             ("10\u{a0}km", "10\u{a0}km"),
         ] {
-            assert_eq!(row(file, 0, '\t')[0].text(file), expected);
+            assert_eq!(row(source_text, 0, '\t')[0].text(source_text), expected);
         }
     }
 }

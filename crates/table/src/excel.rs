@@ -25,44 +25,48 @@ const ENGLISH: u32 = 9;
 /// Reads all sheets in order, with numbers formatted for `language`.
 pub fn sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
     let mut package = Package::open(bytes)?;
-    let book = Xlsx::new(Cursor::new(bytes));
-    let has_sheets = book.as_ref().is_ok_and(|it| !it.sheet_names().is_empty());
+    let workbook = Xlsx::new(Cursor::new(bytes));
+    let has_sheets = workbook
+        .as_ref()
+        .is_ok_and(|it| !it.sheet_names().is_empty());
     if !has_sheets && package.find("xl/workbook.xml").is_none() {
         return Err(ReadError::OtherFormat);
     }
 
     // `calamine` silently skips much that is malformed, so we also parse the XML ourselves.
     let paths = package.sheets()?;
-    let marked = marked_in_shared_files(&mut package)?;
-    let mut book = book.map_err(|error| ReadError::Damaged(error.to_string()))?;
+    let styled_texts = marked_in_shared_files(&mut package)?;
+    let mut workbook = workbook.map_err(|error| ReadError::Damaged(error.to_string()))?;
 
     // Workbooks from older versions of Excel for Mac count days from 1904 instead of 1900.
-    let dates = if book.has_1904_epoch() {
+    let date_system = if workbook.has_1904_epoch() {
         DateSystem::Date1904
     } else {
         DateSystem::Date1900
     };
-    let reader = Country::of(language, dates);
+    let locale = Country::of(language, date_system);
 
     let mut sheets = Vec::new();
-    for (nth, about) in book.sheets_metadata().to_vec().into_iter().enumerate() {
+    for (index, metadata) in workbook.sheets_metadata().to_vec().into_iter().enumerate() {
         let mut sheet = Sheet {
-            name: about.name.clone(),
-            is_hidden: about.visible != SheetVisible::Visible,
+            name: metadata.name.clone(),
+            is_hidden: metadata.visible != SheetVisible::Visible,
             ..Sheet::default()
         };
-        if about.typ == SheetType::WorkSheet {
+        if metadata.typ == SheetType::WorkSheet {
             let damaged = |problem: String| {
-                ReadError::Damaged(format!("the sheet `{}` {problem}", about.name))
+                ReadError::Damaged(format!("the sheet `{}` {problem}", metadata.name))
             };
-            let (_, path) = paths.get(nth).ok_or_else(|| damaged("is missing".into()))?;
+            let (_, path) = paths
+                .get(index)
+                .ok_or_else(|| damaged("is missing".into()))?;
             let text = package.text(path)?;
             let document = parse(path, &text)?;
 
-            fill(&mut sheet, &mut book, &reader)
+            fill(&mut sheet, &mut workbook, &locale)
                 .map_err(|error| damaged(format!("is damaged ({error})")))?;
             add_hidden(&mut sheet, &document);
-            add_mark_notes(&mut sheet, &document, &marked);
+            add_mark_notes(&mut sheet, &document, &styled_texts);
         }
         sheets.push(sheet);
     }
@@ -72,27 +76,29 @@ pub fn sheets(bytes: &[u8], language: &str) -> Result<Vec<Sheet>, ReadError> {
 /// Fills `sheet` with its cells and their warnings.
 fn fill(
     sheet: &mut Sheet,
-    book: &mut Xlsx<Cursor<&[u8]>>,
-    reader: &Country,
+    workbook: &mut Xlsx<Cursor<&[u8]>>,
+    locale: &Country,
 ) -> Result<(), XlsxError> {
-    let values = book.worksheet_range(&sheet.name)?;
-    let styles = book.worksheet_style(&sheet.name)?;
+    let values = workbook.worksheet_range(&sheet.name)?;
+    let styles = workbook.worksheet_style(&sheet.name)?;
     // Formulas, links and merged cells only lead to warnings.
-    let formulas = book.worksheet_formula(&sheet.name).unwrap_or_default();
-    let links = book
+    let formulas = workbook.worksheet_formula(&sheet.name).unwrap_or_default();
+    let links = workbook
         .hyperlinks_by_sheet_name(&sheet.name)
         .unwrap_or_default();
 
-    for (at, value) in placed(&values) {
-        let mut cell = shown(value, styles.get(at), reader);
-        let link = links.iter().find(|link| link.contains(at.0, at.1));
+    for (position, value) in placed(&values) {
+        let mut cell = shown(value, styles.get(position), locale);
+        let link = links
+            .iter()
+            .find(|link| link.contains(position.0, position.1));
         if let Some(address) = link.and_then(|link| link.target.as_ref()) {
             cell.note = cell.note.or_else(|| link_note(&cell.text, address));
         }
-        sheet.cells.insert(at, cell);
+        sheet.cells.insert(position, cell);
     }
 
-    for merged in book
+    for merged in workbook
         .merge_cells_by_sheet_name(&sheet.name)
         .unwrap_or_default()
     {
@@ -104,8 +110,8 @@ fn fill(
     }
 
     // A formula whose cell has no value was saved by a program that does not calculate.
-    for (at, _) in placed(&formulas) {
-        sheet.cells.entry(at).or_insert_with(|| ShownCell {
+    for (position, _) in placed(&formulas) {
+        sheet.cells.entry(position).or_insert_with(|| ShownCell {
             note: Some(no_result()),
             ..ShownCell::default()
         });
@@ -121,7 +127,7 @@ fn placed<T: CellType>(range: &calamine::Range<T>) -> impl Iterator<Item = ((u32
 }
 
 /// Formats a value as Excel displays it.
-fn shown(value: &Data, style: Option<&Style>, reader: &Country) -> ShownCell {
+fn shown(value: &Data, style: Option<&Style>, locale: &Country) -> ShownCell {
     let format = style.and_then(|style| style.number_format.as_ref());
     let (code, id) = match format {
         // The standard lists this built-in format without its colon, and `calamine` follows it.
@@ -144,7 +150,7 @@ fn shown(value: &Data, style: Option<&Style>, reader: &Country) -> ShownCell {
     };
 
     let regional = id.and_then(|id| regional(id, code, number));
-    let is_regional = regional.is_some() || format.as_ref().is_some_and(|it| reader.renames(it));
+    let is_regional = regional.is_some() || format.as_ref().is_some_and(|it| locale.renames(it));
     let format = if is_regional {
         NumberFormat::parse(regional.unwrap_or(DATE)).ok()
     } else {
@@ -152,11 +158,11 @@ fn shown(value: &Data, style: Option<&Style>, reader: &Country) -> ShownCell {
     };
 
     let text = match format {
-        Some(format) if format.is_date_format() => format.format(number, &reader.options),
+        Some(format) if format.is_date_format() => format.format(number, &locale.options),
         Some(format) if code == "General" => {
-            reader.separated(&format.format(number, &reader.options))
+            locale.separated(&format.format(number, &locale.options))
         }
-        Some(format) => reader.separated(&format.format(past_tie(number), &reader.options)),
+        Some(format) => locale.separated(&format.format(past_tie(number), &locale.options)),
         None => number.to_string(),
     };
     // A format may add spaces, to align numbers below each other.
@@ -171,14 +177,14 @@ fn shown(value: &Data, style: Option<&Style>, reader: &Country) -> ShownCell {
 
 /// Returns a fixed ISO format to use instead of a built-in format that depends on the locale. The
 /// IDs are those of ECMA-376, part 1, `numFmt`.
-fn regional(id: u32, code: &str, number: f64) -> Option<&'static str> {
-    Some(match id {
+fn regional(format_id: u32, format_code: &str, number: f64) -> Option<&'static str> {
+    Some(match format_id {
         14..=16 => DATE,
         17 => "yyyy-mm",
         22 => "yyyy-mm-dd hh:mm",
         // The remaining IDs are East Asian and Thai formats. They have the code `General` here,
         // unless the workbook defines them itself.
-        _ if code != "General" => return None,
+        _ if format_code != "General" => return None,
         32 | 75 => "hh:mm",
         33 | 76 => "hh:mm:ss",
         // These are times in China, but dates in Japan and Korea. A value below one day is a time.
@@ -210,24 +216,24 @@ fn text_in(format: Option<&NumberFormat>, value: &Data) -> String {
 
     // A format has up to four sections, `positive;negative;zero;text`, and `@` stands for the text.
     let sections = format.map_or(&[][..], NumberFormat::sections);
-    let for_texts = sections
+    let text_section = sections
         .iter()
         .find(|section| section.has_text_placeholder());
-    let Some(section) = for_texts.or(sections.get(3)) else {
+    let Some(section) = text_section.or(sections.get(3)) else {
         return text;
     };
 
-    let mut shown = String::new();
+    let mut formatted = String::new();
     for part in &section.parts {
         match part {
-            FormatPart::TextPlaceholder => shown.push_str(&text),
+            FormatPart::TextPlaceholder => formatted.push_str(&text),
             FormatPart::Literal(literal) | FormatPart::EscapedLiteral(literal) => {
-                shown.push_str(literal);
+                formatted.push_str(literal);
             }
             _ => {}
         }
     }
-    shown
+    formatted
 }
 
 fn date_note(text: &str) -> Note {
@@ -249,8 +255,8 @@ struct Country {
 
 impl Country {
     fn of(language: &str, date_system: DateSystem) -> Country {
-        let main = language.split('-').next().unwrap_or_default();
-        let locale = [language, main]
+        let primary_tag = language.split('-').next().unwrap_or_default();
+        let locale = [language, primary_tag]
             .into_iter()
             .find_map(|tag| Locale::from_name(tag).ok())
             .unwrap_or(Locale::en);
@@ -260,7 +266,7 @@ impl Country {
                 date_system,
                 ..FormatOptions::default()
             },
-            is_english: main.eq_ignore_ascii_case("en"),
+            is_english: primary_tag.eq_ignore_ascii_case("en"),
             decimal: locale.decimal(),
             thousands: locale.separator(),
         }
@@ -276,20 +282,20 @@ impl Country {
         });
 
         // The format may name its language; otherwise, it is the one of the deck.
-        let is_english = language.map_or(self.is_english, |it| it & LANGUAGE_BITS == ENGLISH);
+        let is_english = language.map_or(self.is_english, |lcid| lcid & LANGUAGE_BITS == ENGLISH);
         !is_english && parts().any(is_name)
     }
 
     /// Replaces the English decimal and thousands separators in a formatted number.
     fn separated(&self, number: &str) -> String {
-        let mut letters = number.chars().peekable();
+        let mut chars = number.chars().peekable();
         let mut text = String::with_capacity(number.len());
-        while let Some(letter) = letters.next() {
-            let is_in_number = letters.peek().is_some_and(char::is_ascii_digit);
-            match letter {
+        while let Some(ch) = chars.next() {
+            let is_in_number = chars.peek().is_some_and(char::is_ascii_digit);
+            match ch {
                 '.' if is_in_number => text.push_str(self.decimal),
                 ',' if is_in_number => text.push_str(self.thousands),
-                letter => text.push(letter),
+                ch => text.push(ch),
             }
         }
         text
@@ -328,9 +334,9 @@ fn add_hidden(sheet: &mut Sheet, document: &Document<'_>) {
 }
 
 /// Returns whether a `<row>` or `<col>` is hidden, or was resized to 0.
-fn is_hidden(node: Node<'_, '_>, size: &str, is_custom: &str) -> bool {
+fn is_hidden(node: Node<'_, '_>, size_attribute: &str, custom_size_attribute: &str) -> bool {
     let is_set = |name| matches!(node.attribute(name).map(str::trim), Some("1" | "true"));
-    is_set("hidden") || is_set(is_custom) && number(node, size) == Some(0.0)
+    is_set("hidden") || is_set(custom_size_attribute) && number(node, size_attribute) == Some(0.0)
 }
 
 fn number<T: std::str::FromStr>(node: Node<'_, '_>, name: &str) -> Option<T> {
@@ -375,9 +381,9 @@ fn marked_in_shared_files(package: &mut Package<'_>) -> Result<BTreeSet<String>,
 /// Adds a warning to cells with superscript, subscript or strikethrough, which a slide would lose.
 /// Cells are matched by their text.
 fn add_mark_notes(sheet: &mut Sheet, document: &Document<'_>, shared: &BTreeSet<String>) {
-    let own: BTreeSet<String> = marked(document).collect();
+    let inline: BTreeSet<String> = marked(document).collect();
     for cell in sheet.cells.values_mut() {
-        if shared.contains(&cell.text) || own.contains(&cell.text) {
+        if shared.contains(&cell.text) || inline.contains(&cell.text) {
             cell.note = Some(marks_note());
         }
     }
@@ -389,9 +395,9 @@ fn marked<'a>(document: &'a Document<'_>) -> impl Iterator<Item = String> + 'a {
     let texts = document
         .descendants()
         .filter(|node| matches!(node.tag_name().name(), "si" | "is"));
-    let marked = texts.filter(|text| text.descendants().any(is_mark));
+    let styled = texts.filter(|text| text.descendants().any(is_mark));
 
-    marked.map(|text| {
+    styled.map(|text| {
         let parts = text
             .descendants()
             .filter(|node| node.tag_name().name() == "t");

@@ -31,9 +31,9 @@ impl Header {
     /// Returns the requested column, if any, at each position of the header.
     pub fn layout(&self, columns: &[Column]) -> Vec<Option<Column>> {
         let mut layout = vec![None; self.names.len()];
-        for (column, at) in columns.iter().zip(&self.positions) {
-            if let Some(at) = at {
-                layout[*at] = Some(*column);
+        for (column, position) in columns.iter().zip(&self.positions) {
+            if let Some(position) = position {
+                layout[*position] = Some(*column);
             }
         }
         layout
@@ -60,15 +60,15 @@ const ABOVE_MAX: usize = 9;
 /// The separator is a tab, unless the header has none and another separator splits it into several
 /// column names. A first line such as `sep=;`, which Excel understands, overrides this. A title
 /// above the header is skipped.
-pub fn separator(file: &str, columns: &[Column]) -> (char, usize) {
-    let told = file.split('\n').next().unwrap_or_default();
-    for sign in OTHERS {
-        if told.trim_end() == format!("sep={sign}") {
-            return (sign, told.len() + 1);
+pub fn separator(source_text: &str, columns: &[Column]) -> (char, usize) {
+    let first_line = source_text.split('\n').next().unwrap_or_default();
+    for candidate in OTHERS {
+        if first_line.trim_end() == format!("sep={candidate}") {
+            return (candidate, first_line.len() + 1);
         }
     }
 
-    let mut rows = file
+    let mut rows = source_text
         .lines()
         .filter(|line| !line.trim().is_empty())
         .take(1 + ABOVE_MAX);
@@ -80,17 +80,17 @@ pub fn separator(file: &str, columns: &[Column]) -> (char, usize) {
         && let Some(below) = rows.find(|line| n_names_max(line, columns) > 1)
     {
         header = below;
-        start = below.as_ptr() as usize - file.as_ptr() as usize;
+        start = below.as_ptr() as usize - source_text.as_ptr() as usize;
     }
 
     if header.contains('\t') {
         return ('\t', start);
     }
-    let several = OTHERS
+    let plausible = OTHERS
         .into_iter()
-        .filter(|sign| n_names(header, *sign, columns) > 1);
-    let most = several.max_by_key(|sign| n_names(header, *sign, columns));
-    (most.unwrap_or('\t'), start)
+        .filter(|candidate| n_names(header, *candidate, columns) > 1);
+    let best = plausible.max_by_key(|candidate| n_names(header, *candidate, columns));
+    (best.unwrap_or('\t'), start)
 }
 
 /// Counts the cells of `line` that are column names when it is split at `separator`.
@@ -101,9 +101,9 @@ fn n_names(line: &str, separator: char, columns: &[Column]) -> usize {
 
 /// Returns the highest [`count_column_names`] over all separators.
 fn n_names_max(line: &str, columns: &[Column]) -> usize {
-    let signs = OTHERS.into_iter().chain(['\t']);
-    signs
-        .map(|sign| n_names(line, sign, columns))
+    let separators = OTHERS.into_iter().chain(['\t']);
+    separators
+        .map(|candidate| n_names(line, candidate, columns))
         .max()
         .unwrap_or_default()
 }
@@ -111,7 +111,7 @@ fn n_names_max(line: &str, columns: &[Column]) -> usize {
 /// Returns the offset of a spreadsheet's header, skipping any title above it.
 pub fn start_in_sheet(source: &Source, columns: &[Column]) -> usize {
     let mut start = 0;
-    for above in 0..=ABOVE_MAX {
+    for n_skipped in 0..=ABOVE_MAX {
         let row = cells::row_of_sheet(source, start);
         let Some(last) = row.last() else { break };
         let names = row
@@ -121,7 +121,7 @@ pub fn start_in_sheet(source: &Source, columns: &[Column]) -> usize {
 
         // The first row is the header unless it names no column. A later row needs two names,
         // because a title may match one by chance.
-        let names_min = if above == 0 { 1 } else { 2 };
+        let names_min = if n_skipped == 0 { 1 } else { 2 };
         if names >= names_min {
             return start;
         }
@@ -151,9 +151,9 @@ pub fn called(separator: char) -> &'static str {
 pub fn inside(separator: char) -> String {
     match separator {
         '\t' => "a tab always starts a new cell; inside a cell, use a space".to_string(),
-        sign => format!(
-            "put quotes around a text with a {}: `\"one{sign} two\"`",
-            called(sign)
+        other => format!(
+            "put quotes around a text with a {}: `\"one{other} two\"`",
+            called(other)
         ),
     }
 }
@@ -189,37 +189,37 @@ pub fn read(
         positions: vec![None; columns.len()],
         readable: true,
     };
-    for (at, text) in header.names.iter().enumerate() {
+    for (position, text) in header.names.iter().enumerate() {
         if text.is_empty() {
             continue;
         }
 
-        let place = reader.place(cells[at].range.clone());
+        let span = reader.place(cells[position].range.clone());
         let (name, kind) = match text.split_once(':') {
             Some((name, kind)) => (name.trim(), Some(kind.trim())),
             None => (text.trim(), None),
         };
-        let Some(nth) = columns.iter().position(|column| column.name == name) else {
-            let remedy = suggest::remedy(name, columns.iter().map(|column| column.name));
-            let warning = Diagnostic::warning(place, format!("unknown column `{}`", short(name)));
-            reader.report(warning.label("not read").help(remedy));
+        let Some(column_index) = columns.iter().position(|column| column.name == name) else {
+            let help = suggest::remedy(name, columns.iter().map(|column| column.name));
+            let warning = Diagnostic::warning(span, format!("unknown column `{}`", short(name)));
+            reader.report(warning.label("not read").help(help));
             continue;
         };
 
-        check_kind(reader, &columns[nth], kind, &place);
-        let Some(first) = header.positions[nth] else {
-            header.positions[nth] = Some(at);
+        check_kind(reader, &columns[column_index], kind, &span);
+        let Some(first) = header.positions[column_index] else {
+            header.positions[column_index] = Some(position);
             continue;
         };
         let message = format!("column `{name}` appears twice in the header");
-        let mistake = Diagnostic::mistake(place, message)
+        let error = Diagnostic::mistake(span, message)
             .also(reader.place(cells[first].range.clone()), "first here");
-        reader.report(mistake.help("keep one of them"));
+        reader.report(error.help("keep one of them"));
     }
 
-    for (nth, column) in columns.iter().enumerate() {
-        if header.positions[nth].is_none() && !column.optional {
-            tell_missing(reader, cells, &header, columns, nth);
+    for (column_index, column) in columns.iter().enumerate() {
+        if header.positions[column_index].is_none() && !column.optional {
+            tell_missing(reader, cells, &header, columns, column_index);
             header.readable = false;
         }
     }
@@ -231,9 +231,9 @@ fn tell_no_header(reader: &Reader, cells: &[WrittenCell], columns: &[Column]) {
     // A snippet can only show one cell of a spreadsheet, so point at the first.
     let is_sheet = !reader.source.cells.is_empty();
     let last = if is_sheet { 0 } else { cells.len() - 1 };
-    let place = reader.place(cells[0].range.start..cells[last].range.end);
+    let span = reader.place(cells[0].range.start..cells[last].range.end);
     let help = format!("start the table with its header: {}", line(columns));
-    reader.mistake(&place, "this row names no columns", help);
+    reader.mistake(&span, "this row names no columns", help);
 }
 
 /// Reports that `columns[column_index]` is missing. Points at where it belongs: before the next
@@ -243,11 +243,11 @@ fn tell_missing(
     cells: &[WrittenCell],
     header: &Header,
     columns: &[Column],
-    nth: usize,
+    column_index: usize,
 ) {
-    let mut others = columns.iter().zip(&header.positions).skip(nth);
-    let next = others.find_map(|(other, at)| at.filter(|_| !other.optional));
-    let (at, side) = match next {
+    let mut others = columns.iter().zip(&header.positions).skip(column_index);
+    let next = others.find_map(|(other, position)| position.filter(|_| !other.optional));
+    let (position, side) = match next {
         Some(next) => (
             cells[next].range.start,
             format!("before `{}`", header.names[next]),
@@ -255,49 +255,51 @@ fn tell_missing(
         None => (cells[cells.len() - 1].range.end, "at the end".to_string()),
     };
 
-    let Column { name, kind, .. } = columns[nth];
+    let Column { name, kind, .. } = columns[column_index];
     let message = format!("column `{name}` is missing");
     let help = format!(
         "add `{name}:{kind}` {side}, or wherever the rows have it: cells are in the order of the \
          header"
     );
-    reader.mistake(&reader.place(at..at), message, help);
+    reader.mistake(&reader.place(position..position), message, help);
 }
 
 /// Reports an error if the header gives a column the wrong type.
-fn check_kind(reader: &Reader, column: &Column, kind: Option<&str>, place: &Place) {
+fn check_kind(reader: &Reader, column: &Column, kind: Option<&str>, span: &Place) {
     let Column {
-        name, kind: wanted, ..
+        name,
+        kind: expected,
+        ..
     } = column;
-    let Some(kind) = kind.filter(|kind| kind != wanted) else {
+    let Some(kind) = kind.filter(|kind| kind != expected) else {
         return;
     };
-    let message = format!("column `{name}` is `{wanted}`, not `{}`", short(kind));
-    reader.mistake(place, message, format!("write `{name}:{wanted}`"));
+    let message = format!("column `{name}` is `{expected}`, not `{}`", short(kind));
+    reader.mistake(span, message, format!("write `{name}:{expected}`"));
 }
 
 /// Reports the first header cell that seems to hold several columns, and returns whether there is
 /// none.
 fn is_separated(reader: &Reader, cells: &[WrittenCell], columns: &[Column]) -> bool {
-    let several = cells.iter().find(|cell| {
+    let merged = cells.iter().find(|cell| {
         let words = || cell.text(&reader.source.text).split([' ', ',', ';']);
-        let typed = words().filter(|word| word.contains(':')).count();
-        let named = words().filter(|word| is_name(word, columns)).count();
-        typed > 1 || cells.len() == 1 && named > 1
+        let n_typed = words().filter(|word| word.contains(':')).count();
+        let n_named = words().filter(|word| is_name(word, columns)).count();
+        n_typed > 1 || cells.len() == 1 && n_named > 1
     });
-    let Some(cell) = several else {
+    let Some(cell) = merged else {
         return true;
     };
 
-    let place = reader.place(cell.range.clone());
-    if place.cell().is_some() {
+    let span = reader.place(cell.range.clone());
+    if span.cell().is_some() {
         let help = "split them in the spreadsheet; in Excel: Data, Text to Columns";
-        reader.mistake(&place, "several columns are in one cell", help);
+        reader.mistake(&span, "several columns are in one cell", help);
         return false;
     }
 
     let help = "separate cells with tabs, here and in every row; some editors insert spaces \
                 instead";
-    reader.mistake(&place, "there are no tabs between these columns", help);
+    reader.mistake(&span, "there are no tabs between these columns", help);
     false
 }

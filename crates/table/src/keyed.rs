@@ -52,14 +52,14 @@ struct Entry<'a> {
 pub fn read<T>(
     source: &Arc<Source>,
     diagnostics: &mut Diagnostics,
-    read: impl FnOnce(Keys<'_>) -> T,
+    read_root: impl FnOnce(Keys<'_>) -> T,
 ) -> Option<T> {
-    let spaced;
+    let normalized;
     let (mut table, mut errors) = DeTable::parse_recoverable(&source.text);
     // No-break spaces are invisible, so accept a file in which they are the only problem.
     if !errors.is_empty() {
-        spaced = with_spaces(&source.text);
-        let corrected = DeTable::parse_recoverable(&spaced);
+        normalized = with_spaces(&source.text);
+        let corrected = DeTable::parse_recoverable(&normalized);
         if corrected.1.is_empty() {
             (table, errors) = corrected;
         }
@@ -78,14 +78,14 @@ pub fn read<T>(
 
     errors.is_empty().then(|| {
         reader::read(source, diagnostics, |reader| {
-            read(Keys::of(reader, table.get_ref(), source.place(0..0)))
+            read_root(Keys::of(reader, table.get_ref(), source.place(0..0)))
         })
     })
 }
 
 /// Serializes `text` as a TOML string. Prefers single quotes if they avoid escapes.
 pub fn quoted(text: &str) -> String {
-    let is_plain = |letter: char| !letter.is_control() && letter != '\'';
+    let is_plain = |ch: char| !ch.is_control() && ch != '\'';
     if text.contains(['"', '\\']) && text.chars().all(is_plain) {
         return format!("'{text}'");
     }
@@ -94,17 +94,17 @@ pub fn quoted(text: &str) -> String {
 
 /// Escapes `text` for a double-quoted TOML string. With `is_multiline`, line feeds stay as they
 /// are.
-pub(crate) fn escaped(text: &str, keeps_lines: bool) -> String {
+pub(crate) fn escaped(text: &str, is_multiline: bool) -> String {
     let mut escaped = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
-            '"' | '\\' => escaped.extend(['\\', letter]),
-            '\n' if !keeps_lines => escaped.push_str("\\n"),
+    for ch in text.chars() {
+        match ch {
+            '"' | '\\' => escaped.extend(['\\', ch]),
+            '\n' if !is_multiline => escaped.push_str("\\n"),
             '\t' => escaped.push_str("\\t"),
-            letter if letter.is_control() && letter != '\n' => {
-                escaped.push_str(&format!("\\u{:04X}", u32::from(letter)));
+            ch if ch.is_control() && ch != '\n' => {
+                escaped.push_str(&format!("\\u{:04X}", u32::from(ch)));
             }
-            letter => escaped.push(letter),
+            ch => escaped.push(ch),
         }
     }
     escaped
@@ -113,15 +113,15 @@ pub(crate) fn escaped(text: &str, keeps_lines: bool) -> String {
 /// Replaces the no-break spaces outside strings, which are easy to type by accident on a Mac. Each
 /// takes two bytes and becomes two spaces, so all offsets stay valid.
 fn with_spaces(text: &str) -> String {
-    let (mut spaced, mut is_quoted) = (String::with_capacity(text.len()), false);
-    for letter in text.chars() {
-        is_quoted = letter != '\n' && is_quoted != (letter == '"');
-        match letter {
-            NO_BREAK_SPACE if !is_quoted => spaced.push_str("  "),
-            letter => spaced.push(letter),
+    let (mut normalized, mut is_quoted) = (String::with_capacity(text.len()), false);
+    for ch in text.chars() {
+        is_quoted = ch != '\n' && is_quoted != (ch == '"');
+        match ch {
+            NO_BREAK_SPACE if !is_quoted => normalized.push_str("  "),
+            ch => normalized.push(ch),
         }
     }
-    spaced
+    normalized
 }
 
 /// The help text for a backslash that was not meant as an escape.
@@ -147,8 +147,8 @@ fn syntax(source: &Arc<Source>, range: Range<usize>, message: String) -> Diagnos
     // An odd number of quotes proves nothing if the file has multi-line strings.
     let quotes = line.replace("\\\"", "").matches('"').count();
     if quotes % 2 == 1 && !source.text.contains("\"\"\"") {
-        let place = source.place(line_start..line_start + line.len());
-        return Diagnostic::mistake(place, "a quote `\"` is missing on this line")
+        let span = source.place(line_start..line_start + line.len());
+        return Diagnostic::mistake(span, "a quote `\"` is missing on this line")
             .help("put `\"` before and after each text; inside a text, write `\\\"`");
     }
 
@@ -174,7 +174,7 @@ fn syntax(source: &Arc<Source>, range: Range<usize>, message: String) -> Diagnos
 }
 
 impl<'a> Keys<'a> {
-    fn of(reader: &'a Reader, table: &'a DeTable<'a>, place: Place) -> Keys<'a> {
+    fn of(reader: &'a Reader, table: &'a DeTable<'a>, span: Place) -> Keys<'a> {
         let mut entries: Vec<Entry<'a>> = table
             .iter()
             .map(|(name, value)| Entry {
@@ -188,7 +188,7 @@ impl<'a> Keys<'a> {
 
         Keys {
             reader,
-            place,
+            place: span,
             entries,
             asked: Vec::new(),
         }
@@ -346,32 +346,32 @@ impl<'a> Keys<'a> {
     /// Reports every key that was not taken.
     pub fn finish(self) {
         for Entry { name, .. } in self.entries {
-            let remedy = suggest::remedy(name.get_ref(), self.asked.iter().copied());
+            let help = suggest::remedy(name.get_ref(), self.asked.iter().copied());
             let message = format!("unknown key `{}`", short(name.get_ref()));
             self.reader
-                .mistake(&self.reader.place(name.span()), message, remedy);
+                .mistake(&self.reader.place(name.span()), message, help);
         }
     }
 
     /// Removes the entry `name`, and remembers the name as a suggestion for unknown keys.
     fn take(&mut self, name: &'static str) -> Option<Entry<'a>> {
         self.asked.push(name);
-        let at = self
+        let index = self
             .entries
             .iter()
             .position(|entry| entry.name.get_ref() == name)?;
-        Some(self.entries.remove(at))
+        Some(self.entries.remove(index))
     }
 
-    fn rest<T>(self, read: impl Fn(Entry<'a>) -> Option<T>) -> Vec<(Placed<String>, T)> {
-        let mut all = Vec::new();
+    fn rest<T>(self, read_value: impl Fn(Entry<'a>) -> Option<T>) -> Vec<(Placed<String>, T)> {
+        let mut entries = Vec::new();
         for entry in self.entries {
             let key = entry.key();
-            if let Some(value) = read(entry) {
-                all.push((key, value));
+            if let Some(value) = read_value(entry) {
+                entries.push((key, value));
             }
         }
-        all
+        entries
     }
 }
 
@@ -390,7 +390,7 @@ impl<'a> Entry<'a> {
             value: self.name.get_ref().to_string(),
             place: self.reader.place(self.name.span()),
         };
-        if let Some(control) = key.value.chars().find(|letter| is_control(*letter)) {
+        if let Some(control) = key.value.chars().find(|ch| is_control(*ch)) {
             self.reader.report(no_text(key.place.clone(), control));
         }
         key
@@ -407,8 +407,8 @@ impl<'a> Entry<'a> {
     fn end(self) -> usize {
         let (name, value) = (self.name.span(), self.value.span());
         let table = self.value.get_ref().as_table().filter(|_| name == value);
-        let inside = table.into_iter().flat_map(DeTable::iter);
-        inside
+        let children = table.into_iter().flat_map(DeTable::iter);
+        children
             .map(|(name, value)| {
                 Entry {
                     name,
@@ -429,13 +429,13 @@ impl<'a> Entry<'a> {
         // A string can contain a control character as an escape such as `\u0007`. Usually it is an
         // accident: in the TeX commands `\frac` and `\binom`, TOML sees a form feed and a
         // backspace.
-        if let Some(control) = text.chars().find(|letter| is_control(*letter)) {
-            let mistake = no_text(self.place(), control);
+        if let Some(control) = text.chars().find(|ch| is_control(*ch)) {
+            let error = no_text(self.place(), control);
             let is_formula = matches!(control, '\u{8}' | '\u{c}');
             self.reader.report(if is_formula {
-                mistake.help(BACKSLASH)
+                error.help(BACKSLASH)
             } else {
-                mistake
+                error
             });
         }
 
@@ -457,12 +457,12 @@ impl<'a> Entry<'a> {
     }
 
     /// Returns the items of a list. For any other value, reports that it must be `expected`.
-    fn list(self, wanted: &str) -> impl Iterator<Item = Entry<'a>> + use<'a> {
+    fn list(self, expected: &str) -> impl Iterator<Item = Entry<'a>> + use<'a> {
         let items = self
             .value
             .get_ref()
             .as_array()
-            .or_else(|| self.wrong_type(wanted));
+            .or_else(|| self.wrong_type(expected));
         items
             .into_iter()
             .flat_map(|items| items.iter())
@@ -484,13 +484,13 @@ impl<'a> Entry<'a> {
         }
     }
 
-    fn wrong_type<T>(self, wanted: &str) -> Option<T> {
-        self.mistaken(wanted, &format!("write {wanted}"))
+    fn wrong_type<T>(self, expected: &str) -> Option<T> {
+        self.mistaken(expected, &format!("write {expected}"))
     }
 
-    fn mistaken<T>(self, wanted: &str, help: &str) -> Option<T> {
-        let given = with_article(self.value.get_ref().type_str());
-        let message = format!("`{}` must be {wanted}, not {given}", self.name.get_ref());
+    fn mistaken<T>(self, expected: &str, help: &str) -> Option<T> {
+        let actual = with_article(self.value.get_ref().type_str());
+        let message = format!("`{}` must be {expected}, not {actual}", self.name.get_ref());
         self.reader.mistake(&self.place(), message, help);
         None
     }

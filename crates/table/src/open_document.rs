@@ -18,15 +18,16 @@ pub fn sheets(bytes: &[u8]) -> Result<Vec<Sheet>, ReadError> {
     let text = package.text(&path)?;
     let document = parse(&path, &text)?;
 
-    let hiding = styles(&document, |node| {
+    let hidden_styles = styles(&document, |node| {
         attribute(node, "display") == Some("false")
     });
     // `text-position` starts with the vertical offset, so anything but `0%` is a superscript or a
     // subscript.
-    let marking = styles(&document, |node| {
+    let styled_names = styles(&document, |node| {
         let position = attribute(node, "text-position");
         let line = attribute(node, "text-line-through-style");
-        position.is_some_and(|it| !it.starts_with("0%")) || line.is_some_and(|it| it != "none")
+        position.is_some_and(|value| !value.starts_with("0%"))
+            || line.is_some_and(|value| value != "none")
     });
 
     let body = document
@@ -36,22 +37,26 @@ pub fn sheets(bytes: &[u8]) -> Result<Vec<Sheet>, ReadError> {
     let tables = body.children().filter(|node| is(*node, "table"));
 
     let sheets = tables.map(|table| Sheet {
-        is_hidden: attribute(table, "style-name").is_some_and(|style| hiding.contains(&style)),
-        ..sheet(table, &marking)
+        is_hidden: attribute(table, "style-name")
+            .is_some_and(|style| hidden_styles.contains(&style)),
+        ..sheet(table, &styled_names)
     });
     Ok(sheets.collect())
 }
 
 /// Returns the names of the styles that have a properties element for which `predicate` holds.
-fn styles<'a>(document: &'a Document<'_>, is: impl Fn(Node<'a, '_>) -> bool) -> Vec<&'a str> {
-    let properties = document.descendants().filter(|node| is(*node));
+fn styles<'a>(
+    document: &'a Document<'_>,
+    predicate: impl Fn(Node<'a, '_>) -> bool,
+) -> Vec<&'a str> {
+    let properties = document.descendants().filter(|node| predicate(*node));
     properties
         .filter_map(|node| attribute(node.parent()?, "name"))
         .collect()
 }
 
 /// Reads a `<table>`. `styled_names` are the styles with superscript, subscript or strikethrough.
-fn sheet(table: Node<'_, '_>, marking: &[&str]) -> Sheet {
+fn sheet(table: Node<'_, '_>, styled_names: &[&str]) -> Sheet {
     let mut sheet = Sheet {
         name: attribute(table, "name").unwrap_or_default().to_string(),
         ..Sheet::default()
@@ -73,12 +78,12 @@ fn sheet(table: Node<'_, '_>, marking: &[&str]) -> Sheet {
             sheet.hidden_rows.push(row..next);
         }
 
-        let cells = cells(node, marking);
+        let cells = cells(node, styled_names);
         for row in row..next.min(row.saturating_add(EQUAL_MAX)) {
-            let placed = cells
+            let positioned = cells
                 .iter()
                 .map(|(column, cell)| ((row, *column), cell.clone()));
-            sheet.cells.extend(placed);
+            sheet.cells.extend(positioned);
         }
         row = next;
     }
@@ -86,7 +91,7 @@ fn sheet(table: Node<'_, '_>, marking: &[&str]) -> Sheet {
 }
 
 /// Returns the cells of a row that have a text or a warning, each with its column.
-fn cells(row: Node<'_, '_>, marking: &[&str]) -> Vec<(u32, ShownCell)> {
+fn cells(row: Node<'_, '_>, styled_names: &[&str]) -> Vec<(u32, ShownCell)> {
     let mut cells = Vec::new();
     let mut column = 0_u32;
     for node in row.children().filter(Node::is_element) {
@@ -96,11 +101,11 @@ fn cells(row: Node<'_, '_>, marking: &[&str]) -> Vec<(u32, ShownCell)> {
         // not visible.
         let cell = Some(node)
             .filter(|node| is(*node, "table-cell"))
-            .and_then(|node| cell(node, marking));
+            .and_then(|node| cell(node, styled_names));
 
         if let Some(cell) = cell {
-            let equal = column..next.min(column.saturating_add(EQUAL_MAX));
-            cells.extend(equal.map(|column| (column, cell.clone())));
+            let repeated = column..next.min(column.saturating_add(EQUAL_MAX));
+            cells.extend(repeated.map(|column| (column, cell.clone())));
         }
         column = next;
     }
@@ -108,7 +113,7 @@ fn cells(row: Node<'_, '_>, marking: &[&str]) -> Vec<(u32, ShownCell)> {
 }
 
 /// Reads a cell, or returns `None` if it has neither a text nor a warning.
-fn cell(node: Node<'_, '_>, marking: &[&str]) -> Option<ShownCell> {
+fn cell(node: Node<'_, '_>, styled_names: &[&str]) -> Option<ShownCell> {
     // Only direct children count: the paragraphs of a comment are nested in an annotation.
     let paragraphs = node.children().filter(|child| is(*child, "p"));
     let text = paragraphs.map(written).collect::<Vec<_>>().join("\n");
@@ -119,7 +124,7 @@ fn cell(node: Node<'_, '_>, marking: &[&str]) -> Option<ShownCell> {
         Some(no_result())
     } else if times(node, "number-rows-spanned") > 1 {
         Some(merged_note())
-    } else if node.descendants().any(|part| is_marked(part, marking)) {
+    } else if node.descendants().any(|part| is_marked(part, styled_names)) {
         Some(marks_note())
     } else {
         let mut links = node.descendants().filter(|node| is(*node, "a"));
@@ -130,8 +135,9 @@ fn cell(node: Node<'_, '_>, marking: &[&str]) -> Option<ShownCell> {
     (!text.is_empty() || note.is_some()).then_some(ShownCell { text, number, note })
 }
 
-fn is_marked(node: Node<'_, '_>, marking: &[&str]) -> bool {
-    is(node, "span") && attribute(node, "style-name").is_some_and(|it| marking.contains(&it))
+fn is_marked(node: Node<'_, '_>, style_names: &[&str]) -> bool {
+    is(node, "span")
+        && attribute(node, "style-name").is_some_and(|name| style_names.contains(&name))
 }
 
 /// Returns the text of a paragraph or a link. ODF collapses whitespace, so it stores extra spaces
@@ -161,7 +167,7 @@ fn attribute<'a>(node: Node<'a, '_>, name: &str) -> Option<&'a str> {
 /// Reads a repeat count or a span, which defaults to 1.
 fn times(node: Node<'_, '_>, name: &str) -> u32 {
     attribute(node, name)
-        .and_then(|times| times.parse().ok())
+        .and_then(|count| count.parse().ok())
         .unwrap_or(1)
 }
 

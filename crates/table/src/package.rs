@@ -78,12 +78,12 @@ impl<'b> Package<'b> {
     pub fn relationships(&mut self, path: &str) -> Result<Vec<Relationship>, ReadError> {
         let path = path.replace('\\', "/");
         let (folder, file) = path.split_at(path.rfind('/').map_or(0, |end| end + 1));
-        let Some(list) = self.find(&format!("{folder}_rels/{file}.rels")) else {
+        let Some(rels_path) = self.find(&format!("{folder}_rels/{file}.rels")) else {
             return Ok(Vec::new());
         };
 
-        let text = self.text(&list)?;
-        let document = parse(&list, &text)?;
+        let text = self.text(&rels_path)?;
+        let document = parse(&rels_path, &text)?;
         let links = document.descendants().filter_map(|link| {
             let path = resolve(folder, link.attribute("Target")?);
             Some(Relationship {
@@ -111,7 +111,10 @@ impl<'b> Package<'b> {
         let nodes = document.descendants();
         let sheets = nodes.filter(|node| node.tag_name().name() == "sheet");
         let sheets = sheets.filter_map(|sheet| {
-            let id = sheet.attributes().find(|it| it.name() == "id")?.value();
+            let id = sheet
+                .attributes()
+                .find(|attribute| attribute.name() == "id")?
+                .value();
             let link = links.iter().find(|link| link.id == id)?;
             Some((sheet.attribute("name")?.to_string(), link.path.clone()))
         });
@@ -125,15 +128,15 @@ pub fn parse<'t>(path: &str, text: &'t str) -> Result<Document<'t>, ReadError> {
         // A position in the XML is of no use to an author, so quote the text before the character.
         let forbidden = text.char_indices().find(|(_, it)| is_forbidden(*it));
         ReadError::Damaged(match forbidden {
-            Some((at, letter)) => {
-                let before = text[..at].rsplit('>').next().unwrap_or_default();
+            Some((offset, ch)) => {
+                let before = text[..offset].rsplit('>').next().unwrap_or_default();
                 let start = before.ceil_char_boundary(before.len().saturating_sub(QUOTED_MAX));
-                let place = match before[start..].trim() {
+                let location = match before[start..].trim() {
                     "" => "at the start of a text".to_string(),
                     before => format!("after `{before}`"),
                 };
-                let code = u32::from(letter);
-                format!("it has the forbidden character U+{code:04X} {place}")
+                let code = u32::from(ch);
+                format!("it has the forbidden character U+{code:04X} {location}")
             }
             None => format!("its part `{path}` is not valid XML ({error})"),
         })
@@ -141,8 +144,8 @@ pub fn parse<'t>(path: &str, text: &'t str) -> Result<Document<'t>, ReadError> {
 }
 
 /// Returns whether XML 1.0 forbids this character, even as a character reference.
-pub fn is_forbidden(letter: char) -> bool {
-    matches!(letter, '\0'..='\u{1f}' | '\u{fffe}' | '\u{ffff}') && !"\t\n\r".contains(letter)
+pub fn is_forbidden(ch: char) -> bool {
+    matches!(ch, '\0'..='\u{1f}' | '\u{fffe}' | '\u{ffff}') && !"\t\n\r".contains(ch)
 }
 
 /// Resolves a relationship's target, which is relative to `folder` unless it starts with `/`.

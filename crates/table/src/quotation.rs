@@ -19,25 +19,25 @@ pub fn is_ambiguous(row: &str, n_columns: usize) -> bool {
 /// Returns whether the lines of an ambiguous row are separate rows. `layout` has the requested
 /// column at each position of the header.
 pub fn is_several_rows(row: &str, layout: &[Option<Column>]) -> bool {
-    let cells = |nth: usize| {
+    let cells = |position: usize| {
         let lines = row.split('\n');
-        lines.map(move |line| line.split('\t').nth(nth).unwrap_or_default().trim())
+        lines.map(move |line| line.split('\t').nth(position).unwrap_or_default().trim())
     };
 
     // Numbers and scene names must be plausible on every line. Free text proves nothing, except
     // that an optional column which is empty on every line is unlikely to be a coincidence.
     let mut has_evidence = false;
-    for (nth, column) in layout.iter().enumerate() {
+    for (position, column) in layout.iter().enumerate() {
         let fits: fn(&str) -> bool = match column {
             Some(column) if column.kind != "string" => is_number,
             Some(column) if column.name == "scene" => is_name,
             Some(column) if !column.optional => continue,
             _ => {
-                has_evidence |= cells(nth).all(str::is_empty);
+                has_evidence |= cells(position).all(str::is_empty);
                 continue;
             }
         };
-        if !cells(nth).all(|text| text.is_empty() || fits(text)) {
+        if !cells(position).all(|text| text.is_empty() || fits(text)) {
             return false;
         }
         has_evidence = true;
@@ -50,6 +50,6 @@ fn is_number(text: &str) -> bool {
 }
 
 fn is_name(text: &str) -> bool {
-    let mut letters = text.chars();
-    letters.all(|letter| letter.is_lowercase() || letter.is_numeric() || "-_".contains(letter))
+    let mut chars = text.chars();
+    chars.all(|ch| ch.is_lowercase() || ch.is_numeric() || "-_".contains(ch))
 }

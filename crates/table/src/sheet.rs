@@ -37,13 +37,13 @@ pub fn read(
     let sheet = chosen(&sheets);
     let source = Arc::new(text(path, sheet));
 
-    let (hidden, shown): (Vec<&Sheet>, Vec<&Sheet>) = sheets
+    let (hidden, visible): (Vec<&Sheet>, Vec<&Sheet>) = sheets
         .iter()
         .filter(|sheet| !sheet.cells.is_empty())
         .partition(|sheet| sheet.is_hidden);
 
     let named = sheet.filter(|sheet| is_for_slides(sheet));
-    let others = shown.len().saturating_sub(1);
+    let others = visible.len().saturating_sub(1);
     let first = sheet.map_or("", |sheet| &sheet.name);
     let warning = if let Some(hidden) = hidden.iter().find(|sheet| is_for_slides(sheet)) {
         let message = format!("the sheet `{}` is hidden, so it is not read", hidden.name);
@@ -68,11 +68,11 @@ pub fn read(
 
 /// Picks the sheet to read among the visible, non-empty ones: `slides`, or else the first.
 pub fn chosen(sheets: &[Sheet]) -> Option<&Sheet> {
-    let mut shown = sheets
+    let mut visible = sheets
         .iter()
         .filter(|sheet| !sheet.is_hidden && !sheet.cells.is_empty());
-    let first = shown.clone().next();
-    shown.find(|sheet| is_for_slides(sheet)).or(first)
+    let first = visible.clone().next();
+    visible.find(|sheet| is_for_slides(sheet)).or(first)
 }
 
 fn is_for_slides(sheet: &Sheet) -> bool {
@@ -97,8 +97,8 @@ fn unreadable(path: &str, bytes: &[u8], error: &ReadError) -> Diagnostic {
              semicolons is called `slides.csv`",
         ),
     };
-    let place = Source::new(path, "").place(0..0);
-    Diagnostic::mistake(place, format!("`{path}` {message}")).help(help)
+    let span = Source::new(path, "").place(0..0);
+    Diagnostic::mistake(span, format!("`{path}` {message}")).help(help)
 }
 
 /// Flattens a sheet into text in which a line feed follows each cell. Skips empty rows, and empty
@@ -140,6 +140,6 @@ fn text(path: &str, sheet: Option<&Sheet>) -> Source {
     source
 }
 
-fn is_among(hidden: &[Range<u32>], at: u32) -> bool {
-    hidden.iter().any(|range| range.contains(&at))
+fn is_among(ranges: &[Range<u32>], index: u32) -> bool {
+    ranges.iter().any(|range| range.contains(&index))
 }

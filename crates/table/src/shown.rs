@@ -33,8 +33,8 @@ pub struct ShownCell {
 
 /// Returns a warning that a hyperlink is lost, unless the text already contains the address.
 pub fn link_note(text: &str, address: &str) -> Option<Note> {
-    let is_written = text.contains(address.trim_end_matches('/'));
-    (!is_written).then(|| Note {
+    let is_in_text = text.contains(address.trim_end_matches('/'));
+    (!is_in_text).then(|| Note {
         message: "the link of this cell is not on the slide".to_string(),
         help: format!(
             "write it into the text: `[{}]({address})`",

@@ -30,7 +30,7 @@ pub fn strings(source: &Arc<Source>) -> Vec<KeyedString> {
     if errors.is_empty() {
         in_table(source, table.get_ref(), &mut Vec::new(), &mut found);
     }
-    found.sort_by_key(|one| one.text.place.range.start);
+    found.sort_by_key(|string| string.text.place.range.start);
     found
 }
 
@@ -62,8 +62,8 @@ fn in_value(
             },
         }),
         DeValue::Array(items) => {
-            for (nth, item) in items.iter().enumerate() {
-                keys.push(nth.to_string());
+            for (index, item) in items.iter().enumerate() {
+                keys.push(index.to_string());
                 in_value(source, item, keys, found);
                 keys.pop();
             }
@@ -75,25 +75,25 @@ fn in_value(
 
 /// Serializes `text` as a replacement for the string at `original`, in the same quoting style if
 /// possible.
-pub fn quoted(text: &str, place: &Place) -> String {
-    let before = &place.source.text[place.range.clone()];
+pub fn quoted(text: &str, original: &Place) -> String {
+    let old_literal = &original.source.text[original.range.clone()];
     // Single-quoted strings have no escapes, so they cannot hold every text.
-    let may_stay = |mark: &str| {
-        let is_control = |letter: char| letter.is_control() && letter != '\n';
-        !text.contains(mark) && !text.ends_with('\'') && !text.contains(is_control)
+    let fits_literal_string = |delimiter: &str| {
+        let is_control = |ch: char| ch.is_control() && ch != '\n';
+        !text.contains(delimiter) && !text.ends_with('\'') && !text.contains(is_control)
     };
 
-    if before.starts_with("\"\"\"") || before.starts_with("'''") {
+    if old_literal.starts_with("\"\"\"") || old_literal.starts_with("'''") {
         // TOML drops a line break right after the opening quotes, so a text that starts with one
         // needs another.
-        let has_break = before[3..].starts_with('\n') || text.starts_with('\n');
+        let has_break = old_literal[3..].starts_with('\n') || text.starts_with('\n');
         let start = if has_break { "\n" } else { "" };
-        if before.starts_with('\'') && may_stay("'''") {
+        if old_literal.starts_with('\'') && fits_literal_string("'''") {
             return format!("'''{start}{text}'''");
         }
         return format!("\"\"\"{start}{}\"\"\"", escaped(text, true));
     }
-    if before.starts_with('\'') && may_stay("'") && !text.contains('\n') {
+    if old_literal.starts_with('\'') && fits_literal_string("'") && !text.contains('\n') {
         return format!("'{text}'");
     }
     format!("\"{}\"", escaped(text, false))
@@ -101,9 +101,9 @@ pub fn quoted(text: &str, place: &Place) -> String {
 
 /// Returns the edit that sets or removes the value at `key_path`, creating parent tables as needed.
 /// Returns `None` if the file is invalid or a parent is not a table.
-pub fn with_key(source: &Source, keys: &[&str], texts: &KeyValue) -> Option<Edit> {
+pub fn with_key(source: &Source, key_path: &[&str], value: &KeyValue) -> Option<Edit> {
     let mut document: DocumentMut = source.text.parse().ok()?;
-    let (last, tables) = keys.split_last()?;
+    let (last, tables) = key_path.split_last()?;
 
     let mut table: &mut dyn toml_edit::TableLike = document.as_table_mut();
     for key in tables {
@@ -116,7 +116,7 @@ pub fn with_key(source: &Source, keys: &[&str], texts: &KeyValue) -> Option<Edit
         table = item.as_table_like_mut()?;
     }
 
-    let Some(mut new) = texts.written() else {
+    let Some(mut new) = value.written() else {
         table.remove(last);
         return Some(difference(&source.text, &document.to_string()));
     };
@@ -146,19 +146,19 @@ pub struct CopiedTable<'a> {
 
 /// Returns the edit that appends a copy of a table to `source`, or `None` if there is no such
 /// table.
-pub fn with_copy(source: &Source, copied: &CopiedTable<'_>) -> Option<Edit> {
-    let from: DocumentMut = copied.source.text.parse().ok()?;
-    let table = from.get(copied.kind)?.get(copied.name)?;
+pub fn with_copy(source: &Source, spec: &CopiedTable<'_>) -> Option<Edit> {
+    let from: DocumentMut = spec.source.text.parse().ok()?;
+    let table = from.get(spec.kind)?.get(spec.name)?;
 
     let mut copy = DocumentMut::new();
-    let mut around = Table::new();
-    around.set_implicit(true);
+    let mut parent_table = Table::new();
+    parent_table.set_implicit(true);
     let mut table = table.clone().into_table().ok()?;
-    for key in copied.without {
+    for key in spec.without {
         table.remove(key);
     }
-    around.insert(copied.new, Item::Table(table));
-    copy.insert(copied.kind, Item::Table(around));
+    parent_table.insert(spec.new, Item::Table(table));
+    copy.insert(spec.kind, Item::Table(parent_table));
 
     let end = source.text.len();
     let gap = match source.text.as_str() {
@@ -191,7 +191,7 @@ pub enum KeyValue {
 impl KeyValue {
     fn written(&self) -> Option<toml_edit::Value> {
         Some(match self {
-            KeyValue::Truth(truth) => (*truth).into(),
+            KeyValue::Truth(flag) => (*flag).into(),
             KeyValue::Number(number) => (*number).into(),
             KeyValue::Text(text) => text.as_str().into(),
             KeyValue::List(texts) => texts.iter().collect::<Array>().into(),
@@ -215,23 +215,26 @@ impl KeyValue {
 
 /// Returns one edit that turns `before` into `after`, leaving out their common prefix and suffix.
 pub fn difference(before: &str, after: &str) -> Edit {
-    let start: usize = before
+    let prefix_len: usize = before
         .char_indices()
         .zip(after.char_indices())
         .take_while(|(one, other)| one.1 == other.1)
-        .map(|((_, letter), _)| letter.len_utf8())
+        .map(|((_, ch), _)| ch.len_utf8())
         .sum();
 
-    let (old, new) = (&before[start..], &after[start..]);
-    let end: usize = old
+    let (old, new) = (&before[prefix_len..], &after[prefix_len..]);
+    let suffix_len: usize = old
         .chars()
         .rev()
         .zip(new.chars().rev())
         .take_while(|(one, other)| one == other)
-        .map(|(letter, _)| letter.len_utf8())
+        .map(|(ch, _)| ch.len_utf8())
         .sum();
-    let range = start..before.len() - end;
-    (range, after[start..after.len() - end].to_string())
+    let range = prefix_len..before.len() - suffix_len;
+    (
+        range,
+        after[prefix_len..after.len() - suffix_len].to_string(),
+    )
 }
 
 #[cfg(test)]
@@ -242,9 +245,9 @@ mod tests {
     /// Returns `file` with its first string replaced by `text`.
     fn rewritten(file: &str, text: &str) -> String {
         let source = Source::new("a.toml", file);
-        let place = strings(&source).remove(0).text.place;
+        let span = strings(&source).remove(0).text.place;
         let mut file = file.to_string();
-        file.replace_range(place.range.clone(), &quoted(text, &place));
+        file.replace_range(span.range.clone(), &quoted(text, &span));
         file
     }
 

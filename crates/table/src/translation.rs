@@ -68,11 +68,11 @@ impl Translation {
         let table = tsv::read(source, COLUMNS, diagnostics);
         let mut texts = BTreeMap::new();
         for row in &table.rows {
-            let [text, translation] = [1, 2].map(|nth| {
-                let cell = table.cell(row, nth);
-                cell.map(|Cell { text, place }| Placed {
+            let [text, translation] = [1, 2].map(|column_index| {
+                let cell = table.cell(row, column_index);
+                cell.map(|Cell { text, place: span }| Placed {
                     value: text.to_string(),
-                    place,
+                    place: span,
                 })
             });
             let Some((text, translation)) = text.zip(translation) else {
@@ -119,18 +119,18 @@ impl Translation {
     }
 
     /// Looks up a translation, and records the text as used and, if need be, as missing.
-    fn of(&self, text: &str, place: Option<&Place>) -> Option<&Placed<String>> {
+    fn of(&self, text: &str, span: Option<&Place>) -> Option<&Placed<String>> {
         let key = key(text);
 
         let listed = self.texts.get(&key);
         let translation = listed
             .map(|(_, translation)| translation)
-            .filter(|it| !it.value.trim().is_empty());
+            .filter(|entry| !entry.value.trim().is_empty());
 
         if translation.is_none() && has_words(&key) {
             self.missing.borrow_mut().push(Untranslated {
                 text: text.to_string(),
-                place: place.cloned(),
+                place: span.cloned(),
                 is_listed: listed.is_some(),
             });
         }
@@ -147,8 +147,8 @@ impl Translation {
     }
 
     /// Like [`Translation::translate`], for a text at `span` in the deck.
-    pub fn text_at(&self, text: &str, place: &Place) -> String {
-        self.of(text, Some(place))
+    pub fn text_at(&self, text: &str, span: &Place) -> String {
+        self.of(text, Some(span))
             .map_or(text, |translation| &translation.value)
             .to_string()
     }
@@ -169,9 +169,9 @@ impl Translation {
     /// markup point there.
     pub fn cell<'a>(&'a self, cell: &Cell<'a>) -> Cell<'a> {
         match self.of(cell.text, Some(&cell.place)) {
-            Some(Placed { value, place }) => Cell {
+            Some(Placed { value, place: span }) => Cell {
                 text: value,
-                place: place.clone(),
+                place: span.clone(),
             },
             None => cell.clone(),
         }
@@ -185,12 +185,12 @@ impl Translation {
 
     /// Returns the distinct texts that were looked up and have no translation, sorted by
     /// `sort_key`.
-    pub fn missing<T: Ord>(&self, order: impl Fn(&Untranslated) -> T) -> Vec<Untranslated> {
+    pub fn missing<T: Ord>(&self, sort_key: impl Fn(&Untranslated) -> T) -> Vec<Untranslated> {
         let mut missing = self.missing.borrow().clone();
-        missing.sort_by_cached_key(order);
+        missing.sort_by_cached_key(sort_key);
 
         let mut seen = BTreeSet::new();
-        missing.retain(|one| seen.insert(key(&one.text)));
+        missing.retain(|entry| seen.insert(key(&entry.text)));
         missing
     }
 
@@ -198,7 +198,7 @@ impl Translation {
     /// has.
     pub fn advise(&self, diagnostics: &mut Diagnostics) {
         let missing = self.missing(|_| ());
-        let asked = self.asked.borrow();
+        let used = self.asked.borrow();
 
         if let Some(first) = missing.first() {
             let message = match missing.len() - 1 {
@@ -208,7 +208,7 @@ impl Translation {
                     short(&first.text)
                 ),
             };
-            let help = if missing.iter().all(|one| one.is_listed) {
+            let help = if missing.iter().all(|entry| entry.is_listed) {
                 "write it in the column `translation`; if the text stays as it is, copy it"
                     .to_string()
             } else {
@@ -216,23 +216,25 @@ impl Translation {
             };
 
             let listed = self.texts.get(&key(&first.text));
-            let place = listed.map_or(self.source.place(0..0), |(text, _)| text.place.clone());
-            diagnostics.push(Diagnostic::warning(place, message).help(help));
+            let span = listed.map_or(self.source.place(0..0), |(text, _)| text.place.clone());
+            diagnostics.push(Diagnostic::warning(span, message).help(help));
         }
 
-        let mut unasked: Vec<_> = self
+        let mut unused: Vec<_> = self
             .texts
             .iter()
-            .filter(|(key, (_, it))| !asked.contains(*key) && !it.value.trim().is_empty())
+            .filter(|(key, (_, translation))| {
+                !used.contains(*key) && !translation.value.trim().is_empty()
+            })
             .collect();
-        unasked.sort_by_key(|(_, (text, _))| text.place.range.start);
+        unused.sort_by_key(|(_, (text, _))| text.place.range.start);
 
-        for (nth, (key, (text, _))) in unasked.into_iter().enumerate() {
+        for (index, (key, (text, _))) in unused.into_iter().enumerate() {
             // Comparing every pair of texts is slow, so only suggest for the warnings that get
             // printed.
-            let others = missing.iter().filter(|_| nth < DRAWN_MAX);
-            let help = match suggest::nearest(key, others.map(|one| one.text.as_str())) {
-                Some(now) => format!("it is now `{}`", short(now)),
+            let others = missing.iter().filter(|_| index < DRAWN_MAX);
+            let help = match suggest::nearest(key, others.map(|entry| entry.text.as_str())) {
+                Some(similar) => format!("it is now `{}`", short(similar)),
                 None => "correct the text, or remove the row".to_string(),
             };
             let message = "the deck no longer has this text";
@@ -264,15 +266,15 @@ impl Translation {
 /// Returns the change that sets the translation of `text`, in its row or in a new last row.
 pub fn change(source: &Arc<Source>, text: &str, translation: &str) -> Change {
     let table = tsv::read(source, COLUMNS, &mut Diagnostics::new());
-    let cell = |nth: usize, column| {
-        let cell = table.cell(&table.rows[nth], column);
+    let cell = |index: usize, column| {
+        let cell = table.cell(&table.rows[index], column);
         cell.map_or(String::new(), |cell| key(cell.text))
     };
 
     let rows = 0..table.rows.len();
-    let rows: Vec<usize> = rows.filter(|nth| cell(*nth, 1) == key(text)).collect();
+    let rows: Vec<usize> = rows.filter(|index| cell(*index, 1) == key(text)).collect();
     // Among duplicates, edit the row that `Translation::parse` uses.
-    let filled = rows.iter().rfind(|nth| !cell(**nth, 2).is_empty());
+    let filled = rows.iter().rfind(|index| !cell(**index, 2).is_empty());
     match filled.or(rows.first()) {
         Some(row) => Change::Cell {
             row: *row,
@@ -299,10 +301,13 @@ fn key(text: &str) -> String {
 
 /// Returns whether a text has any letters outside `{placeholders}`.
 fn has_words(text: &str) -> bool {
-    let mut parts = text.split('{').enumerate().map(|(nth, part)| match nth {
-        0 => part,
-        _ => part.split_once('}').map_or(part, |(_, rest)| rest),
-    });
+    let mut parts = text
+        .split('{')
+        .enumerate()
+        .map(|(index, part)| match index {
+            0 => part,
+            _ => part.split_once('}').map_or(part, |(_, rest)| rest),
+        });
     parts.any(|part| part.contains(char::is_alphabetic))
 }
 
@@ -328,18 +333,18 @@ mod tests {
             texts.iter().for_each(|text| drop(translation.text(text)));
 
             let missing = translation.missing(|_| ());
-            let found: Vec<&str> = missing.iter().map(|one| one.text.as_str()).collect();
+            let found: Vec<&str> = missing.iter().map(|entry| entry.text.as_str()).collect();
             assert_eq!(found, expected);
-            assert!(missing.iter().all(|one| one.is_listed == are_listed));
+            assert!(missing.iter().all(|entry| entry.is_listed == are_listed));
 
-            let mut advice = Vec::new();
-            translation.advise(&mut advice);
-            assert_eq!(advice.len(), 1 + usize::from(!expected.is_empty()));
+            let mut warnings = Vec::new();
+            translation.advise(&mut warnings);
+            assert_eq!(warnings.len(), 1 + usize::from(!expected.is_empty()));
             if are_listed {
                 table = table.replace("\t\n", "\tX\n");
             }
-            let new = missing.iter().filter(|one| !one.is_listed);
-            table.extend(new.map(|one| translation.row(&one.text, "")));
+            let new = missing.iter().filter(|entry| !entry.is_listed);
+            table.extend(new.map(|entry| translation.row(&entry.text, "")));
         }
     }
 }

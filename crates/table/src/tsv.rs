@@ -59,32 +59,34 @@ impl Cell<'_> {
     pub fn place_of(&self, range: Range<usize>) -> Place {
         let Place {
             source,
-            range: written,
+            range: cell_range,
         } = &self.place;
-        if self.text.len() == written.len() {
-            return source.place(written.start + range.start..written.start + range.end);
+        if self.text.len() == cell_range.len() {
+            return source.place(cell_range.start + range.start..cell_range.start + range.end);
         }
 
         // The source has quotes or escape sequences that the text lacks, so offsets differ. Align
         // the two by looking a short way ahead for each character. One that is not found, because
         // it is written as an escape sequence, is assumed to be at the cursor.
-        let file = &source.text[..written.end];
-        let mut next = written.start;
-        let mut place = written.end..written.end;
-        for (offset, letter) in self.text[..range.end].char_indices() {
-            let mut nearby = file[next..].char_indices().take(BETWEEN_LETTERS_MAX);
-            next += nearby
-                .find(|(_, other)| *other == letter)
+        let source_text = &source.text[..cell_range.end];
+        let mut cursor = cell_range.start;
+        let mut span = cell_range.end..cell_range.end;
+        for (offset, ch) in self.text[..range.end].char_indices() {
+            let mut nearby = source_text[cursor..]
+                .char_indices()
+                .take(BETWEEN_LETTERS_MAX);
+            cursor += nearby
+                .find(|(_, other)| *other == ch)
                 .map_or(0, |(skipped, _)| skipped);
 
             if offset == range.start {
-                place.start = next;
+                span.start = cursor;
             }
-            next = file.ceil_char_boundary(next + letter.len_utf8());
-            place.end = next;
+            cursor = source_text.ceil_char_boundary(cursor + ch.len_utf8());
+            span.end = cursor;
         }
 
-        source.place(place.start.min(place.end)..place.end)
+        source.place(span.start.min(span.end)..span.end)
     }
 }
 
@@ -95,9 +97,9 @@ impl Table {
     /// Returns the span of a column's header cell, if the table has that column.
     pub fn heading(&self, column: &str) -> Option<Place> {
         let is_named = |name: &String| name.split(':').next().map(str::trim) == Some(column);
-        let nth = self.columns.iter().position(is_named)?;
+        let index = self.columns.iter().position(is_named)?;
         let cells = self.written(self.start);
-        Some(self.source.place(cells.get(nth)?.range.clone()))
+        Some(self.source.place(cells.get(index)?.range.clone()))
     }
 
     /// Splits the row at offset `start` into cells, including those of columns that were not
@@ -107,15 +109,15 @@ impl Table {
             return cells::row_of_sheet(&self.source, start);
         }
 
-        let file = &self.source.text;
-        let cells = cells::row(file, start, self.separator);
+        let source_text = &self.source.text;
+        let cells = cells::row(source_text, start, self.separator);
         // Quotes that span lines may be a quotation across several slides rather than one cell. If
         // so, only the first line is this row.
         let is_several_rows = self.ambiguous(&cells).is_some_and(|row| {
             cells.len() != self.layout.len() || quotation::is_several_rows(row, &self.layout)
         });
         if is_several_rows && start != self.start {
-            cells::unquoted(file, start, self.separator)
+            cells::unquoted(source_text, start, self.separator)
         } else {
             cells
         }
@@ -130,8 +132,8 @@ impl Table {
 
     /// Returns the cell of `row` in the requested column at `column_index`, or `None` if the table
     /// lacks that column.
-    pub fn cell<'a>(&'a self, row: &'a Row, nth: usize) -> Option<Cell<'a>> {
-        let cell = row.cells[nth].as_ref()?;
+    pub fn cell<'a>(&'a self, row: &'a Row, column_index: usize) -> Option<Cell<'a>> {
+        let cell = row.cells[column_index].as_ref()?;
         let text = cell.text(&self.source.text);
         Some(Cell {
             text,
@@ -147,30 +149,30 @@ pub fn read(source: &Arc<Source>, columns: &[Column], diagnostics: &mut Diagnost
 
 /// Parses the header and the rows, and reports errors to `reader`.
 fn table(reader: &Reader, columns: &[Column]) -> Table {
-    let file = &reader.source.text;
+    let source_text = &reader.source.text;
     let is_sheet = !reader.source.cells.is_empty();
-    let (separator, mut next) = if is_sheet {
+    let (separator, mut offset) = if is_sheet {
         ('\t', header::start_in_sheet(&reader.source, columns))
     } else {
-        header::separator(file, columns)
+        header::separator(source_text, columns)
     };
 
     let mut n_rows = 0;
-    let mut untabbed = Vec::new();
-    let mut nameless = None;
+    let mut space_separated = Vec::new();
+    let mut first_unnamed = None;
     let mut header: Option<Header> = None;
     let mut table = Table {
         source: reader.source.clone(),
         columns: Vec::new(),
         rows: Vec::new(),
         separator,
-        start: next,
+        start: offset,
         layout: Vec::new(),
     };
 
-    while next < file.len() {
-        let cells = table.written(next);
-        next = cells[cells.len() - 1].range.end + 1;
+    while offset < source_text.len() {
+        let cells = table.written(offset);
+        offset = cells[cells.len() - 1].range.end + 1;
 
         if let Some(header) = &header {
             tell_changed(reader, header, &cells);
@@ -195,23 +197,23 @@ fn table(reader: &Reader, columns: &[Column]) -> Table {
             } else {
                 "too many mistakes; the rest of the file was not read".to_string()
             };
-            let place = reader.place(cells[0].range.start..cells[0].range.start);
-            reader.mistake(&place, message, "split the table into several decks");
+            let span = reader.place(cells[0].range.start..cells[0].range.start);
+            reader.mistake(&span, message, "split the table into several decks");
             break;
         }
 
         warn_if_ambiguous(reader, &table, &cells);
-        nameless = nameless.or_else(|| unnamed(file, header, &cells));
-        if !is_sheet && has_no_tabs(file, header, &cells) {
-            untabbed.push(cells[0].range.clone());
+        first_unnamed = first_unnamed.or_else(|| unnamed(source_text, header, &cells));
+        if !is_sheet && has_no_tabs(source_text, header, &cells) {
+            space_separated.push(cells[0].range.clone());
         } else {
             table.rows.extend(read_row(reader, header, columns, &cells));
         }
     }
-    tell_untabbed(reader, &untabbed);
+    tell_untabbed(reader, &space_separated);
 
     // Only the first cell in an unnamed column is reported, because the fix is the same for all.
-    if let Some(range) = nameless {
+    if let Some(range) = first_unnamed {
         let warning = Diagnostic::warning(reader.place(range), "this column has no name");
         let help = "name it in the first row, like `notes:string`, or remove it";
         reader.report(warning.label("not read").help(help));
@@ -226,19 +228,20 @@ fn table(reader: &Reader, columns: &[Column]) -> Table {
 /// Returns whether a row has no content: it is blank, a Markdown delimiter row, or a code fence.
 /// Warns about a fence, which gets copied along with a table from a chat or a Markdown file.
 fn is_left_out(reader: &Reader, separator: char, cells: &[WrittenCell]) -> bool {
-    let file = &reader.source.text;
-    let mut filled = cells.iter().filter(|cell| !cell.is_blank(file));
+    let source_text = &reader.source.text;
+    let mut filled = cells.iter().filter(|cell| !cell.is_blank(source_text));
     let Some(first) = filled.next() else {
         return true;
     };
 
-    if is_fence(first.text(file)) && filled.next().is_none() && cells[0].range == first.range {
+    if is_fence(first.text(source_text)) && filled.next().is_none() && cells[0].range == first.range
+    {
         let message = "this code fence is not a row of the table, so it is left out";
-        let place = reader.place(first.range.clone());
-        reader.warning(&place, message, "remove the fences around the table");
+        let span = reader.place(first.range.clone());
+        reader.warning(&span, message, "remove the fences around the table");
         return true;
     }
-    separator == '|' && is_line(file, cells)
+    separator == '|' && is_line(source_text, cells)
 }
 
 /// Returns whether `text` is a Markdown code fence: three or more backticks or tildes, and an
@@ -251,9 +254,11 @@ fn is_fence(text: &str) -> bool {
 
 /// Warns about a quoted cell whose lines could also be rows.
 fn warn_if_ambiguous(reader: &Reader, table: &Table, cells: &[WrittenCell]) {
-    let file = &reader.source.text;
+    let source_text = &reader.source.text;
     if table.ambiguous(cells).is_some()
-        && let Some(cell) = cells.iter().find(|cell| cell.text(file).contains('\n'))
+        && let Some(cell) = cells
+            .iter()
+            .find(|cell| cell.text(source_text).contains('\n'))
     {
         let message = "the lines between these quotes look like rows, but are read as one cell";
         let help = "if they are one cell, replace its tabs with spaces; if they are rows, write \
@@ -264,8 +269,8 @@ fn warn_if_ambiguous(reader: &Reader, table: &Table, cells: &[WrittenCell]) {
 }
 
 /// Returns whether a row is the `|---|:-:|` line below the header of a Markdown table.
-fn is_line(file: &str, cells: &[WrittenCell]) -> bool {
-    let mut texts = cells.iter().map(|cell| cell.text(file).trim());
+fn is_line(source_text: &str, cells: &[WrittenCell]) -> bool {
+    let mut texts = cells.iter().map(|cell| cell.text(source_text).trim());
     texts.all(|text| text.trim_matches(['-', ':']).is_empty())
 }
 
@@ -286,13 +291,13 @@ fn tell_empty(reader: &Reader, header: Option<&Header>, columns: &[Column]) {
 
 /// Guesses whether a row of a tab-separated table uses spaces instead: it is a single cell of
 /// several words, or it has too few cells and a run of three spaces.
-fn has_no_tabs(file: &str, header: &Header, cells: &[WrittenCell]) -> bool {
-    let words = || cells[0].text(file).split_whitespace();
-    let is_one = cells.len() == 1 && header.names.len() > 1 && words().nth(1).is_some();
+fn has_no_tabs(source_text: &str, header: &Header, cells: &[WrittenCell]) -> bool {
+    let words = || cells[0].text(source_text).split_whitespace();
+    let is_single_cell = cells.len() == 1 && header.names.len() > 1 && words().nth(1).is_some();
 
-    let mut texts = cells.iter().map(|cell| cell.text(file).trim());
+    let mut texts = cells.iter().map(|cell| cell.text(source_text).trim());
     let has_gaps = cells.len() < header.names.len() && texts.any(|text| text.contains("   "));
-    header.separator == '\t' && (is_one || has_gaps)
+    header.separator == '\t' && (is_single_cell || has_gaps)
 }
 
 /// Reports all space-separated rows as one error.
@@ -304,15 +309,15 @@ fn tell_untabbed(reader: &Reader, rows: &[Range<usize>]) {
     };
 
     let message = "there are spaces instead of tabs in this row";
-    let mistake = Diagnostic::mistake(reader.place(first.clone()), message).label(label);
+    let error = Diagnostic::mistake(reader.place(first.clone()), message).label(label);
     let help = "separate cells with tabs; some editors insert spaces instead";
-    reader.report(mistake.help(help));
+    reader.report(error.help(help));
 }
 
 /// Returns the range of the first non-blank cell that is in an unnamed column.
-fn unnamed(file: &str, header: &Header, cells: &[WrittenCell]) -> Option<Range<usize>> {
+fn unnamed(source_text: &str, header: &Header, cells: &[WrittenCell]) -> Option<Range<usize>> {
     let mut cells = cells.iter().zip(&header.names);
-    let unnamed = cells.find(|(cell, name)| name.is_empty() && !cell.is_blank(file));
+    let unnamed = cells.find(|(cell, name)| name.is_empty() && !cell.is_blank(source_text));
     unnamed.map(|(cell, _)| cell.range.clone())
 }
 
@@ -330,16 +335,16 @@ fn read_row(
         return None;
     }
 
-    let file = &reader.source.text;
+    let source_text = &reader.source.text;
     let end = cells[cells.len() - 1].range.end;
 
     // Some programs omit empty cells at the end of a row. That is fine unless one is a required
     // number.
-    let mut needed = columns
+    let mut required = columns
         .iter()
         .zip(&header.positions)
         .filter(|(column, _)| !column.optional && column.kind != "string");
-    if needed.any(|(_, at)| at.is_none_or(|at| at >= cells.len())) {
+    if required.any(|(_, position)| position.is_none_or(|position| position >= cells.len())) {
         let first = header.names[cells.len()]
             .split(':')
             .next()
@@ -349,18 +354,18 @@ fn read_row(
              cell, write `<br>`",
             header::called(header.separator)
         );
-        let mistake = Diagnostic::mistake(reader.place(end..end), wrong_count(header, cells))
+        let error = Diagnostic::mistake(reader.place(end..end), wrong_count(header, cells))
             .label(format!("the row ends before `{first}`"));
-        return reader.report(mistake.help(help)).none();
+        return reader.report(error.help(help)).none();
     }
 
     let mut extra = cells.iter().skip(header.names.len());
-    if let Some(extra) = extra.find(|cell| !cell.is_blank(file)) {
-        let place = reader.place(extra.range.start..end);
-        let mistake = Diagnostic::mistake(place, wrong_count(header, cells))
+    if let Some(extra) = extra.find(|cell| !cell.is_blank(source_text)) {
+        let span = reader.place(extra.range.start..end);
+        let error = Diagnostic::mistake(span, wrong_count(header, cells))
             .label("the header has no columns for this");
         let help = header::inside(header.separator);
-        return reader.report(mistake.help(help)).none();
+        return reader.report(error.help(help)).none();
     }
 
     if !are_short(reader, cells) {
@@ -368,8 +373,8 @@ fn read_row(
     }
 
     let mut row = Vec::with_capacity(columns.len());
-    for (column, at) in columns.iter().zip(&header.positions) {
-        row.push(at.map(|at| match cells.get(at).cloned() {
+    for (column, position) in columns.iter().zip(&header.positions) {
+        row.push(position.map(|position| match cells.get(position).cloned() {
             // An omitted cell gets the offset where the last cell ends. Looking up a stored number
             // there would find that of the last cell.
             None => WrittenCell::empty(end),
@@ -409,24 +414,24 @@ fn are_short(reader: &Reader, cells: &[WrittenCell]) -> bool {
 /// Warns about cells that a spreadsheet has mangled, or that will look different on the slide. Only
 /// requested columns are checked.
 fn tell_changed(reader: &Reader, header: &Header, cells: &[WrittenCell]) {
-    for nth in header.positions.iter().flatten() {
-        let Some(cell) = cells.get(*nth) else {
+    for position in header.positions.iter().flatten() {
+        let Some(cell) = cells.get(*position) else {
             continue;
         };
 
         let text = cell.text(&reader.source.text).trim();
-        let place = reader.place(cell.range.clone());
+        let span = reader.place(cell.range.clone());
         if is_failed_formula(text) {
             let message =
                 format!("a spreadsheet has taken this text for a formula and made it `{text}`");
             let help = "correct the formula, or write the text again, with an apostrophe before \
                         it: `'- one`";
-            reader.warning(&place, message, help);
+            reader.warning(&span, message, help);
         } else if text.len() > 2 && text.trim_matches('#').is_empty() {
             let message = "this column was too narrow for its number when the table was saved";
-            reader.warning(&place, message, "make it wider, and save the table again");
-        } else if let Some(note) = place.cell().and_then(|cell| cell.note.as_ref()) {
-            reader.warning(&place, note.message.as_str(), note.help.as_str());
+            reader.warning(&span, message, "make it wider, and save the table again");
+        } else if let Some(warning) = span.cell().and_then(|cell| cell.note.as_ref()) {
+            reader.warning(&span, warning.message.as_str(), warning.help.as_str());
         }
     }
 }
@@ -443,8 +448,8 @@ fn is_failed_formula(text: &str) -> bool {
         .strip_prefix('#')
         .and_then(|it| it.strip_suffix(['?', '!']));
     let is_name = inner.is_some_and(|inner| {
-        let mut letters = inner.chars();
-        inner.len() > 2 && letters.all(|it| it.is_uppercase() || "¿¡/0".contains(it))
+        let mut chars = inner.chars();
+        inner.len() > 2 && chars.all(|it| it.is_uppercase() || "¿¡/0".contains(it))
     });
     let number = text.strip_prefix("Err:");
     let is_number = number.is_some_and(|it| it.len() == 3 && it.parse::<u16>().is_ok());
@@ -477,7 +482,7 @@ mod tests {
 
     #[test]
     fn a_part_of_a_cell_is_found_in_the_file() {
-        for (written, text, expected) in [
+        for (raw, text, expected) in [
             ("é <b>", "é <b>", "<b>"),
             (
                 "\"say \"\"é\"\",\n<b> \"\"now\"\"\"",
@@ -490,14 +495,14 @@ mod tests {
             (r"\u00e9\n<b>\t", "é\n<b>\t", "<b>"),
             ("\"\"\nA\\\\\n   <b>\"\"", "A\\\n   <b>", "<b>"),
         ] {
-            let source = Source::read("a", written.as_bytes(), &mut Vec::new());
+            let source = Source::read("a", raw.as_bytes(), &mut Vec::new());
             let cell = Cell {
                 text,
-                place: source.place(0..written.len()),
+                place: source.place(0..raw.len()),
             };
             let start = text.find("<b>").expect("it is there");
-            let place = cell.place_of(start..start + 3);
-            assert_eq!(&source.text[place.range], expected, "{written}");
+            let span = cell.place_of(start..start + 3);
+            assert_eq!(&source.text[span.range], expected, "{raw}");
         }
     }
 }

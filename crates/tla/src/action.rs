@@ -41,47 +41,47 @@ impl Terms<'_> {
     pub fn actions(&mut self, role: usize) -> Vec<Action> {
         let program = self.program;
         let rules = &program.roles[role].rules;
-        let mut all = Vec::new();
+        let mut translated = Vec::new();
 
-        for (nth, rule) in rules.iter().enumerate() {
+        for (index, rule) in rules.iter().enumerate() {
             if rule.trigger != Trigger::Restart && rule.begins().is_none() {
-                all.push(self.rule(role, nth, rule));
+                translated.push(self.rule(role, index, rule));
             }
         }
-        all.extend(self.ignored(role));
+        translated.extend(self.ignored(role));
 
         if !program.roles[role].outside {
-            for (nth, rule) in rules.iter().enumerate() {
+            for (index, rule) in rules.iter().enumerate() {
                 if rule.trigger == Trigger::Restart {
-                    all.push(self.rule(role, nth, rule));
+                    translated.push(self.rule(role, index, rule));
                 }
             }
-            all.extend(self.crash(role));
-            all.extend(self.restart(role));
+            translated.extend(self.crash(role));
+            translated.extend(self.restart(role));
         }
 
-        all
+        translated
     }
 
-    fn rule(&mut self, role: usize, nth: usize, rule: &Rule) -> Action {
+    fn rule(&mut self, role: usize, rule_index: usize, rule: &Rule) -> Action {
         let title = Title {
             header: &self.program.source.text[rule.range.clone()],
             and: match rule.trigger {
                 Trigger::Restart if !self.is_up => " after a crash, both in one step",
                 _ => "",
             },
-            name: self.names.roles[role].rules[nth].clone(),
+            name: self.names.roles[role].rules[rule_index].clone(),
         };
 
-        self.action(role, nth, rule, title)
+        self.action(role, rule_index, rule, title)
     }
 
     /// Generates actions for arrivals that are steps although no rule applies.
     fn ignored(&mut self, role: usize) -> Vec<Action> {
         let program = self.program;
-        let mut all = Vec::new();
+        let mut actions = Vec::new();
 
-        for (message, called) in (0..).map(MessageId).zip(&program.messages) {
+        for (message, message_name) in (0..).map(MessageId).zip(&program.messages) {
             let rules: Vec<&Rule> = program.roles[role].rules_for(message).collect();
             let always = |rule: &&Rule| rule.guards.is_empty() || rule.is_queued();
 
@@ -92,17 +92,17 @@ impl Terms<'_> {
                 continue;
             }
 
-            let nothing = does_nothing(first.trigger.clone(), first.locals.clone());
+            let no_op = does_nothing(first.trigger.clone(), first.locals.clone());
             let title = Title {
-                header: &format!("on {called}, if no other rule applies"),
+                header: &format!("on {message_name}, if no other rule applies"),
                 and: ": nothing happens",
                 name: self.names.roles[role].ignores[usize::from(message.0)].clone(),
             };
 
             let count = program.roles[role].rules.len();
-            all.push(self.action(role, count, &nothing, title));
+            actions.push(self.action(role, count, &no_op, title));
         }
-        all
+        actions
     }
 
     /// Returns whether a rule is for a message whose arrival is always a step, because it is then
@@ -121,42 +121,42 @@ impl Terms<'_> {
         }
 
         let names = &self.names;
-        let mut same: Vec<&String> = names.roles.iter().map(|names| &names.holds).collect();
+        let mut unchanged: Vec<&String> = names.roles.iter().map(|names| &names.holds).collect();
 
-        let told = match self.told_of_crash() {
-            Some(told) => format!("    /\\ {told}\n"),
+        let notification = match self.told_of_crash() {
+            Some(notification) => format!("    /\\ {notification}\n"),
             None => {
-                same.push(&names.network);
+                unchanged.push(&names.network);
                 String::new()
             }
         };
 
         if self.program.counts_clicks() {
-            same.push(&names.clicks[0]);
+            unchanged.push(&names.clicks[0]);
         }
 
         let text = format!(
             "\\* crash\n{name}(self) ==\n    /\\ {crashes}\n    /\\ self \\in {alive}\n    \
-             /\\ {alive}' = {alive} \\ {{self}}\n{told}    /\\ UNCHANGED <<{same}>>\n",
+             /\\ {alive}' = {alive} \\ {{self}}\n{notification}    /\\ UNCHANGED <<{unchanged}>>\n",
             name = names.roles[role].crash,
             crashes = names.crashes,
             alive = names.alive,
-            same = commas(same),
+            unchanged = commas(unchanged),
         );
 
-        let called = Some(Called::Alone(names.roles[role].crash.clone()));
-        Some(Action { text, called })
+        let call = Some(Called::Alone(names.roles[role].crash.clone()));
+        Some(Action { text, called: call })
     }
 
     /// Renders the conjunct that notifies all others of a crash, if they have a rule for that.
     fn told_of_crash(&self) -> Option<String> {
         let name = self.program.crash?;
         let roles = self.program.roles.iter().zip(&self.names.roles);
-        let hear: Vec<&str> = roles
+        let listeners: Vec<&str> = roles
             .filter(|(role, _)| role.rules_for(name).next().is_some())
             .map(|(_, names)| names.all.as_str())
             .collect();
-        let all = hear.join(" \\cup ");
+        let all = listeners.join(" \\cup ");
 
         let field = &self.fields(name, 1)[0];
         let name = &self.program.messages[name];
@@ -178,7 +178,7 @@ impl Terms<'_> {
             return None;
         }
 
-        let nothing = does_nothing(Trigger::Restart, Vec::new());
+        let no_op = does_nothing(Trigger::Restart, Vec::new());
         let names = &self.names.roles[role];
 
         let title = if self.is_up {
@@ -194,34 +194,34 @@ impl Terms<'_> {
                 name: names.crash.clone(),
             }
         };
-        Some(self.action(role, rules.len(), &nothing, title))
+        Some(self.action(role, rules.len(), &no_op, title))
     }
 
     /// Builds the action of a rule. Rules for the same event before `rule_index` take precedence.
-    fn action(&mut self, role: usize, nth: usize, rule: &Rule, title: Title<'_>) -> Action {
+    fn action(&mut self, role: usize, rule_index: usize, rule: &Rule, title: Title<'_>) -> Action {
         let Title { header, and, name } = title;
         let mut effect = self.beginning(role, rule);
-        let mut conjuncts = self.guards(role, nth, rule, &mut effect.scope);
+        let mut conjuncts = self.guards(role, rule_index, rule, &mut effect.scope);
         self.block(&rule.body, Around::default(), &mut effect);
 
         let is_restart = rule.trigger == Trigger::Restart;
-        let forgets = is_restart && self.forgets(role);
-        let is_back = is_restart && self.is_up;
+        let is_reset = is_restart && self.forgets(role);
+        let comes_up = is_restart && self.is_up;
         let has_effect = !effect.set.is_empty() || !effect.sends.is_empty();
         let is_counted = self.is_counted(rule);
 
-        if !has_effect && !forgets && !is_back && !is_counted {
+        if !has_effect && !is_reset && !comes_up && !is_counted {
             let text = format!("\\* {header}: no step, as it changes nothing and sends nothing.\n");
             return Action { text, called: None };
         }
 
-        conjuncts.extend(self.change(role, &effect, forgets));
-        if is_back {
+        conjuncts.extend(self.change(role, &effect, is_reset));
+        if comes_up {
             let alive = &self.names.alive;
             conjuncts.push(format!("{alive}' = {alive} \\cup {{self}}"));
         }
 
-        let (called, parameters) = match &rule.trigger {
+        let (call, parameters) = match &rule.trigger {
             Trigger::Message { message, .. } => {
                 if !is_counted {
                     conjuncts.extend(self.is_a_step(role, &effect));
@@ -232,8 +232,8 @@ impl Terms<'_> {
 
             _ => match rule.choices() {
                 Some(choices) => {
-                    let called = self.with_each(role, rule, choices, &name);
-                    (called, format!("self, {}", effect.scope.locals[0].text))
+                    let call = self.with_each(role, rule, choices, &name);
+                    (call, format!("self, {}", effect.scope.locals[0].text))
                 }
                 None => (Called::Alone(name.clone()), "self".to_string()),
             },
@@ -243,23 +243,23 @@ impl Terms<'_> {
             conjuncts.push("Click".to_string());
         }
         conjuncts.extend(self.network(rule, &effect));
-        conjuncts.extend(self.unchanged(role, rule, &effect, forgets));
+        conjuncts.extend(self.unchanged(role, rule, &effect, is_reset));
 
-        let lets = self.let_in(role, forgets, &effect.scope, &conjuncts);
+        let lets = self.let_in(role, is_reset, &effect.scope, &conjuncts);
         let conjuncts = list(&conjuncts);
         Action {
             text: format!("\\* {header}{and}\n{name}({parameters}) ==\n{lets}{conjuncts}"),
-            called: Some(called),
+            called: Some(call),
         }
     }
 
     /// Builds the call of an action for each parameter that may be chosen.
     fn with_each(&mut self, role: usize, rule: &Rule, choices: &Expr, name: &str) -> Called {
-        let holds = &self.names.roles[role].holds;
+        let variable = &self.names.roles[role].holds;
         let registers = self.program.roles[role].registers.iter();
         let mut scope = TermScope {
             registers: registers
-                .map(|register| Term::whole(format!("{holds}[self].{}", register.name)))
+                .map(|register| Term::whole(format!("{variable}[self].{}", register.name)))
                 .collect(),
             kinds: KindsInScope {
                 locals: Vec::new(),
@@ -269,10 +269,10 @@ impl Terms<'_> {
             ..TermScope::default()
         };
 
-        let (bound, all) = self.quantify(&rule.locals[..1], choices, &mut scope);
+        let (bound, set) = self.quantify(&rule.locals[..1], choices, &mut scope);
         let bound = &bound[0];
         let chosen = &scope.locals[0].text;
-        Called::Chosen(format!("\\E {bound} \\in {all} : {name}(self, {chosen})"))
+        Called::Chosen(format!("\\E {bound} \\in {set} : {name}(self, {chosen})"))
     }
 
     /// Translates the enabling conditions: no earlier rule for the same trigger applies, and the
@@ -280,19 +280,19 @@ impl Terms<'_> {
     fn guards(
         &mut self,
         role: usize,
-        nth: usize,
+        rule_index: usize,
         rule: &Rule,
         scope: &mut TermScope,
     ) -> Vec<String> {
-        let mut all = Vec::new();
+        let mut enabling = Vec::new();
         let is_restart = rule.trigger == Trigger::Restart;
         if is_restart {
-            all.push(self.names.crashes.clone());
+            enabling.push(self.names.crashes.clone());
         }
 
         if self.is_up && !self.program.roles[role].outside {
-            let is = if is_restart { "\\notin" } else { "\\in" };
-            all.push(format!("self {is} {}", self.names.alive));
+            let membership = if is_restart { "\\notin" } else { "\\in" };
+            enabling.push(format!("self {membership} {}", self.names.alive));
         }
 
         let is_same = |other: &&Rule| match (&other.trigger, &rule.trigger) {
@@ -303,15 +303,20 @@ impl Terms<'_> {
         let program = self.program;
 
         // An earlier rule for the same message comes first, if its guards hold.
-        for other in program.roles[role].rules.iter().take(nth).filter(is_same) {
+        for other in program.roles[role]
+            .rules
+            .iter()
+            .take(rule_index)
+            .filter(is_same)
+        {
             if other.guards.is_empty() {
-                all.push("FALSE".to_string());
+                enabling.push("FALSE".to_string());
                 continue;
             }
 
             let conditions: Vec<&Expr> =
                 other.guards.iter().map(|guard| &guard.condition).collect();
-            all.push(self.negation(&conditions, scope));
+            enabling.push(self.negation(&conditions, scope));
         }
 
         for guard in &rule.guards {
@@ -319,9 +324,9 @@ impl Terms<'_> {
             if let Some(last) = conjuncts.last_mut() {
                 last.push_str(&self.comment(guard.label));
             }
-            all.extend(conjuncts);
+            enabling.extend(conjuncts);
         }
-        all
+        enabling
     }
 
     /// Returns whether a crash resets any register of a role.
@@ -337,55 +342,55 @@ impl Terms<'_> {
     fn let_in(
         &self,
         role: usize,
-        forgets: bool,
+        is_reset: bool,
         scope: &TermScope,
         conjuncts: &[String],
     ) -> String {
         let mut texts = scope.lets.iter().map(|(_, text)| text).chain(conjuncts);
 
-        let mut all = Vec::new();
+        let mut definitions = Vec::new();
         if texts.any(|text| mentions(text, "me")) {
-            all.push(format!("me == {}", self.me(role, forgets)));
+            definitions.push(format!("me == {}", self.me(role, is_reset)));
         }
         for (name, value) in &scope.lets {
-            all.push(format!("{name} == {value}"));
+            definitions.push(format!("{name} == {value}"));
         }
 
         // Nothing more can follow a comment on the same line.
         let is_short = |text: &String| !text.contains('\n') && !text.contains(r"\*");
-        match all.as_slice() {
+        match definitions.as_slice() {
             [] => String::new(),
             [one] if is_short(one) => format!("    LET {one} IN\n"),
-            all => format!("    LET {}\n    IN\n", all.join("\n        ")),
+            definitions => format!("    LET {}\n    IN\n", definitions.join("\n        ")),
         }
     }
 
     /// Renders the actor's registers; right after a crash, the initial values and whatever is
     /// durable.
-    fn me(&self, role: usize, forgets: bool) -> String {
+    fn me(&self, role: usize, is_reset: bool) -> String {
         let names = &self.names.roles[role];
-        let now = format!("{}[self]", names.holds);
-        if !forgets {
-            return now;
+        let current = format!("{}[self]", names.holds);
+        if !is_reset {
+            return current;
         }
 
         let first = format!("{}(self)", names.first);
 
-        let mut kept = Vec::new();
+        let mut durable = Vec::new();
         for register in &self.program.roles[role].registers {
             if register.durable {
-                kept.push(Exception {
+                durable.push(Exception {
                     name: register.name.clone(),
-                    value: format!("{now}.{}", register.name),
+                    value: format!("{current}.{}", register.name),
                     comment: self.comment(register.label),
                 });
             }
         }
 
-        if kept.is_empty() {
+        if durable.is_empty() {
             first
         } else {
-            format!("[{first} EXCEPT{}", exceptions("!", &kept, 18, "]"))
+            format!("[{first} EXCEPT{}", exceptions("!", &durable, 18, "]"))
         }
     }
 

@@ -72,10 +72,14 @@ impl Terms<'_> {
             return self.followed(id, never, &claim.condition);
         };
 
-        let RoleNames { holds, all, .. } = self.names.role(role);
+        let RoleNames {
+            holds: variable,
+            all,
+            ..
+        } = self.names.role(role);
         let register = &self.program.roles[role].registers[register].name;
-        let before = format!("{holds}[a].{register}");
-        let after = format!("{holds}'[a].{register}");
+        let before = format!("{variable}[a].{register}");
+        let after = format!("{variable}'[a].{register}");
         let condition = match never {
             Never::Decreases => format!("{after} >= {before}"),
             _ => format!("{before} = {} \\/ {after} = {before}", self.names.none),
@@ -118,7 +122,7 @@ impl Terms<'_> {
 
     /// Translates the `for` clause of a claim to universal quantifiers.
     fn members(&mut self, condition: &Condition) -> Members {
-        let mut members = Members {
+        let mut clause = Members {
             scope: TermScope {
                 kinds: self.kinds.in_claim(),
                 ..TermScope::default()
@@ -133,13 +137,13 @@ impl Terms<'_> {
                 break;
             };
 
-            let (bound, domain) = self.quantify(names, domain, &mut members.scope);
+            let (bound, domain) = self.quantify(names, domain, &mut clause.scope);
             let quantifier = format!("\\A {} \\in {domain} : ", commas(&bound));
-            members.quantifiers.push_str(&quantifier);
-            members.names.extend(bound);
+            clause.quantifiers.push_str(&quantifier);
+            clause.names.extend(bound);
             body = inner;
         }
-        members
+        clause
     }
 
     /// Renders a `never` claim about a computed value: an operator for the value, and the property.
@@ -157,21 +161,23 @@ impl Terms<'_> {
             other: watched,
         } = &self.names.claims[id.0];
 
-        let now = if parameters.is_empty() {
+        let current = if parameters.is_empty() {
             watched.clone()
         } else {
             format!("{watched}({})", commas(parameters))
         };
 
         let condition = match never {
-            Never::Ends => format!("{now} => {now}'"),
-            Never::Changes => format!("{now} = {none} \\/ {now}' = {now}"),
+            Never::Ends => format!("{current} => {current}'"),
+            Never::Changes => format!("{current} = {none} \\/ {current}' = {current}"),
             Never::Decreases => {
-                format!("{now} = {none} \\/ ({now}' # {none} /\\ {now}' >= {now})")
+                format!("{current} = {none} \\/ ({current}' # {none} /\\ {current}' >= {current})")
             }
         };
 
-        format!("{now} ==\n    {formula}\n\n{name} ==\n    [][{all}\n        {condition}]_{vars}\n")
+        format!(
+            "{current} ==\n    {formula}\n\n{name} ==\n    [][{all}\n        {condition}]_{vars}\n"
+        )
     }
 }
 

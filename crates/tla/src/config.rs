@@ -5,9 +5,9 @@ use protocol::claim::ClaimKind;
 use protocol::program::Search;
 
 /// Renders the configuration of a search.
-pub fn config(terms: &Terms<'_>, search: &Search) -> String {
-    let program = terms.program;
-    let names = &terms.names;
+pub fn config(translator: &Terms<'_>, search: &Search) -> String {
+    let program = translator.program;
+    let names = &translator.names;
     let truth = |truth: bool| if truth { "TRUE" } else { "FALSE" };
     let line = &program.source.text[search.place.range.clone()];
 
@@ -44,9 +44,9 @@ pub fn config(terms: &Terms<'_>, search: &Search) -> String {
         constant(&names.clicks[1], search.clicks.unwrap_or(0).to_string());
     }
 
-    if terms.has_room() {
-        let most = search.per_channel.unwrap_or(0);
-        constant(&names.per_channel, most.to_string());
+    if translator.has_room() {
+        let maximum = search.per_channel.unwrap_or(0);
+        constant(&names.per_channel, maximum.to_string());
     }
 
     // A configuration cannot contain a negative number, so the module defines a name for it.
@@ -68,9 +68,9 @@ pub fn config(terms: &Terms<'_>, search: &Search) -> String {
         }
     }
 
-    for (what, names) in [("INVARIANTS", invariants), ("PROPERTIES", properties)] {
+    for (keyword, names) in [("INVARIANTS", invariants), ("PROPERTIES", properties)] {
         if !names.is_empty() {
-            text.push_str(&format!("{what}\n"));
+            text.push_str(&format!("{keyword}\n"));
             text.extend(names.iter().map(|name| format!("    {name}\n")));
         }
     }

@@ -67,7 +67,7 @@ pub enum Whom {
 impl Terms<'_> {
     /// Returns the effect of a rule before its first line.
     pub fn beginning(&self, role: usize, rule: &Rule) -> EffectTerms {
-        let called: Vec<String> = self.program.roles[role]
+        let register_names: Vec<String> = self.program.roles[role]
             .registers
             .iter()
             .map(|register| register.name.clone())
@@ -96,8 +96,8 @@ impl Terms<'_> {
 
         EffectTerms {
             scope: TermScope {
-                registers: called.iter().map(register).collect(),
-                called,
+                registers: register_names.iter().map(register).collect(),
+                called: register_names,
                 locals,
                 kinds,
                 bound,
@@ -110,27 +110,27 @@ impl Terms<'_> {
     }
 
     /// Returns the field names for a message's values, from the first rule for it, if there is one.
-    pub fn fields(&self, message: MessageId, carries: u8) -> Vec<String> {
+    pub fn fields(&self, message: MessageId, value_count: u8) -> Vec<String> {
         let first = self.program.rules().find(|rule| rule.is_for(message));
-        let name = |nth: u8| first.map(|rule| rule.locals[usize::from(nth)].as_str());
-        (0..carries)
-            .map(|nth| match name(nth) {
+        let name = |index: u8| first.map(|rule| rule.locals[usize::from(index)].as_str());
+        (0..value_count)
+            .map(|index| match name(index) {
                 // The field `type` tells messages apart.
                 Some("type") => "type_".to_string(),
                 Some(name) => name.to_string(),
-                None => format!("value{}", nth + 1),
+                None => format!("value{}", index + 1),
             })
             .collect()
     }
 
     /// Runs a block symbolically, and adds the result to `effect`.
-    pub fn block(&mut self, block: &[Statement], around: Around<'_>, effect: &mut EffectTerms) {
+    pub fn block(&mut self, block: &[Statement], context: Around<'_>, effect: &mut EffectTerms) {
         for Statement { does, label, .. } in block {
-            let mut labels = around.labels.to_vec();
+            let mut labels = context.labels.to_vec();
             labels.extend(label.filter(|label| !labels.contains(label)));
-            let around = Around {
+            let context = Around {
                 labels: &labels,
-                ..around
+                ..context
             };
 
             match does {
@@ -140,14 +140,14 @@ impl Terms<'_> {
                     effect.note(*register, &labels);
                 }
                 Instruction::Send(message, carried, to, _) => {
-                    self.send(*message, carried, to, around, effect);
+                    self.send(*message, carried, to, context, effect);
                 }
 
-                Instruction::If(condition, then, other) => {
-                    self.branch(condition, then, other, around, effect);
+                Instruction::If(condition, then, otherwise) => {
+                    self.branch(condition, then, otherwise, context, effect);
                 }
-                Instruction::For(_, name, all, block) => {
-                    self.go_through(name, all, block, around, effect);
+                Instruction::For(_, name, domain, block) => {
+                    self.go_through(name, domain, block, context, effect);
                 }
                 // There is no time in the module, so there is nothing to reset.
                 Instruction::Reset(_) | Instruction::Say(_) => {}
@@ -161,16 +161,16 @@ impl Terms<'_> {
     fn go_through(
         &mut self,
         name: &String,
-        all: &Expr,
+        domain: &Expr,
         block: &[Statement],
-        around: Around<'_>,
+        context: Around<'_>,
         effect: &mut EffectTerms,
     ) {
         let changed = self.shorten(&[block], &mut effect.scope);
-        let (bound, set) = self.quantify(std::slice::from_ref(name), all, &mut effect.scope);
+        let (bound, set) = self.quantify(std::slice::from_ref(name), domain, &mut effect.scope);
         let before = effect.scope.registers.clone();
         let n_sends = effect.sends.len();
-        self.block(block, around, effect);
+        self.block(block, context, effect);
         self.forget(1, &mut effect.scope);
 
         let bound = &bound[0];
@@ -178,10 +178,10 @@ impl Terms<'_> {
             sending.each.insert(0, (bound.clone(), set.clone()));
         }
 
-        for at in changed {
-            let before = &before[at];
-            let after = effect.scope.registers[at].clone();
-            let text = match effect.scope.kinds.registers[at] {
+        for index in changed {
+            let before = &before[index];
+            let after = effect.scope.registers[index].clone();
+            let text = match effect.scope.kinds.registers[index] {
                 ValueKind::Set => {
                     let before = before.within(Binds::Join);
                     let union = format!("UNION {{{} : {bound} \\in {set}}}", after.text);
@@ -191,13 +191,13 @@ impl Terms<'_> {
                 _ => {
                     let a = after.within(Binds::Whole);
                     let b = before.within(Binds::Whole);
-                    let is_gone = format!("{bound} \\in {set}");
-                    let place = format!("IF {is_gone} THEN {a}[{bound}] ELSE {b}[{bound}]");
-                    Term::whole(format!("[{bound} \\in DOMAIN {b} |-> {place}]"))
+                    let is_visited = format!("{bound} \\in {set}");
+                    let entry = format!("IF {is_visited} THEN {a}[{bound}] ELSE {b}[{bound}]");
+                    Term::whole(format!("[{bound} \\in DOMAIN {b} |-> {entry}]"))
                 }
             };
 
-            effect.scope.registers[at] = text;
+            effect.scope.registers[index] = text;
         }
     }
 
@@ -214,11 +214,11 @@ impl Terms<'_> {
             });
         }
 
-        for at in &changed {
-            if scope.registers[*at].text.len() > LONG {
-                let called = scope.called[*at].clone();
-                let now = scope.registers[*at].clone();
-                scope.registers[*at] = self.named(&called, &now, scope);
+        for index in &changed {
+            if scope.registers[*index].text.len() > LONG {
+                let name = scope.called[*index].clone();
+                let current = scope.registers[*index].clone();
+                scope.registers[*index] = self.named(&name, &current, scope);
             }
         }
         changed
@@ -229,33 +229,33 @@ impl Terms<'_> {
         &mut self,
         condition: &Expr,
         then: &[Statement],
-        other: &[Statement],
-        around: Around<'_>,
+        otherwise: &[Statement],
+        context: Around<'_>,
         effect: &mut EffectTerms,
     ) {
         let mut condition = self.term(condition, &mut effect.scope);
         // The condition is repeated for each change, so it gets a name if there are several.
-        if changes(then) + changes(other) > 1 {
+        if changes(then) + changes(otherwise) > 1 {
             condition = self.named("holds", &condition, &mut effect.scope);
         }
-        self.shorten(&[then, other], &mut effect.scope);
+        self.shorten(&[then, otherwise], &mut effect.scope);
 
         let before = effect.scope.registers.clone();
 
         let mut run = |block, condition: String, effect: &mut EffectTerms| {
-            let when = &[around.when, &[condition]].concat();
-            self.block(block, Around { when, ..around }, effect);
+            let when = &[context.when, &[condition]].concat();
+            self.block(block, Around { when, ..context }, effect);
         };
         run(then, condition.within(Binds::Not), effect);
-        let first = std::mem::replace(&mut effect.scope.registers, before);
-        run(other, not(&condition), effect);
+        let then_value = std::mem::replace(&mut effect.scope.registers, before);
+        run(otherwise, not(&condition), effect);
 
-        for (now, first) in effect.scope.registers.iter_mut().zip(first) {
-            if *now != first {
-                let a = first.within(Binds::Or);
-                let b = now.within(Binds::Or);
+        for (merged, then_value) in effect.scope.registers.iter_mut().zip(then_value) {
+            if *merged != then_value {
+                let a = then_value.within(Binds::Or);
+                let b = merged.within(Binds::Or);
                 let text = format!("IF {} THEN {a} ELSE {b}", condition.text);
-                *now = Term::new(text, Binds::Openly);
+                *merged = Term::new(text, Binds::Openly);
             }
         }
     }
@@ -265,7 +265,7 @@ impl Terms<'_> {
         message: MessageId,
         carried: &[Expr],
         to: &Expr,
-        around: Around<'_>,
+        context: Around<'_>,
         effect: &mut EffectTerms,
     ) {
         let scope = &mut effect.scope;
@@ -284,8 +284,8 @@ impl Terms<'_> {
             message,
             carries,
             whom,
-            when: around.when.to_vec(),
-            labels: around.labels.to_vec(),
+            when: context.when.to_vec(),
+            labels: context.labels.to_vec(),
             each: Vec::new(),
         });
     }
@@ -307,10 +307,10 @@ impl EffectTerms {
 
 /// Counts the statements of a block that change a register or send a message.
 fn changes(block: &[Statement]) -> usize {
-    let mut all = 0;
+    let mut count = 0;
     visit::statements(block, &mut |statement| {
         let is_change = matches!(statement.does, Instruction::Set(..) | Instruction::Send(..));
-        all += usize::from(is_change);
+        count += usize::from(is_change);
     });
-    all
+    count
 }

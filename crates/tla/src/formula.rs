@@ -14,7 +14,7 @@ impl Terms<'_> {
     pub fn formula(&mut self, expr: &Expr, column: usize, scope: &mut TermScope) -> String {
         // The attempt on one line may add `LET` names, which must be undone before a second
         // attempt.
-        let before = scope.clone();
+        let saved_scope = scope.clone();
         let line = self.term(expr, scope).text;
         if column + line.chars().count() <= WIDTH {
             return line;
@@ -22,7 +22,7 @@ impl Terms<'_> {
 
         match expr {
             Expr::Binary(operator @ (Operator::Or | Operator::And), ..) => {
-                *scope = before;
+                *scope = saved_scope;
                 let sign = if *operator == Operator::Or {
                     r"\/"
                 } else {
@@ -40,15 +40,15 @@ impl Terms<'_> {
             }
 
             Expr::Each(each @ (Each::All | Each::Some), _, names, domain, body) => {
-                *scope = before;
+                *scope = saved_scope;
                 let column = column + 4;
-                let (bound, all) = self.quantify(names, domain, scope);
+                let (bound, set) = self.quantify(names, domain, scope);
                 let body = self.formula(body, column, scope);
                 self.forget(names.len(), scope);
 
                 let sign = if *each == Each::All { r"\A" } else { r"\E" };
                 let bound = commas(bound);
-                format!("{sign} {bound} \\in {all} :\n{}{body}", " ".repeat(column))
+                format!("{sign} {bound} \\in {set} :\n{}{body}", " ".repeat(column))
             }
             _ => line,
         }
@@ -60,32 +60,32 @@ impl Terms<'_> {
     /// even if the first one holds. If the second side may then cause an error, the disjunction
     /// must be kept together: `(A \/ B) = TRUE` is one value.
     pub fn conjuncts(&mut self, condition: &Expr, scope: &mut TermScope) -> Vec<String> {
-        let mut all = Vec::new();
+        let mut translated = Vec::new();
         for part in parts(condition, Operator::And) {
-            all.push(self.conjunct(part, scope));
+            translated.push(self.conjunct(part, scope));
         }
-        all
+        translated
     }
 
     /// Translates the negation of the conjunction of these conditions.
     pub fn negation(&mut self, conditions: &[&Expr], scope: &mut TermScope) -> String {
-        let mut all = Vec::new();
+        let mut terms = Vec::new();
         for condition in conditions {
             let parts = parts(condition, Operator::And);
-            all.extend(parts.into_iter().map(|part| self.term(part, scope)));
+            terms.extend(parts.into_iter().map(|part| self.term(part, scope)));
         }
 
-        if let [one] = &all[..] {
-            return not(one);
+        if let [only] = &terms[..] {
+            return not(only);
         }
-        let all: Vec<String> = all.iter().map(|term| term.within(Binds::Not)).collect();
-        format!("~({})", all.join(r" /\ "))
+        let terms: Vec<String> = terms.iter().map(|term| term.within(Binds::Not)).collect();
+        format!("~({})", terms.join(r" /\ "))
     }
 
     fn conjunct(&mut self, condition: &Expr, scope: &mut TermScope) -> String {
-        let choices = parts(condition, Operator::Or);
+        let disjuncts = parts(condition, Operator::Or);
         let term = self.term(condition, scope);
-        if choices[1..].iter().any(|choice| may_fail(choice)) {
+        if disjuncts[1..].iter().any(|disjunct| may_fail(disjunct)) {
             format!("({}) = TRUE", term.text)
         } else {
             term.text
@@ -102,9 +102,9 @@ pub fn not(term: &Term) -> String {
 fn parts(expr: &Expr, operator: Operator) -> Vec<&Expr> {
     match expr {
         Expr::Binary(this, a, b) if *this == operator => {
-            let mut all = parts(a, operator);
-            all.extend(parts(b, operator));
-            all
+            let mut operands = parts(a, operator);
+            operands.extend(parts(b, operator));
+            operands
         }
         _ => vec![expr],
     }

@@ -77,7 +77,7 @@ impl Kinds {
             } => {
                 let known = &self.messages[usize::from(message.0)];
                 (0..=usize::from(carries))
-                    .map(|nth| known.get(nth).copied().unwrap_or(ValueKind::Single))
+                    .map(|index| known.get(index).copied().unwrap_or(ValueKind::Single))
                     .collect()
             }
             _ => rule.choices().iter().map(|_| ValueKind::Single).collect(),
@@ -93,11 +93,11 @@ impl Kinds {
 
     /// Infers the kinds in messages from every `send`. Returns whether any has changed.
     fn learn(&mut self, program: &Program) -> bool {
-        let mut is_new = false;
+        let mut has_changed = false;
 
-        for (nth, role) in program.roles.iter().enumerate() {
+        for (index, role) in program.roles.iter().enumerate() {
             for rule in &role.rules {
-                let kinds = self.in_scope(nth, rule);
+                let kinds = self.in_scope(index, rule);
                 visit::sends(&rule.body, &mut |message, carried, _| {
                     let known = &mut self.messages[usize::from(message.0)];
                     known.resize(carried.len(), ValueKind::Single);
@@ -106,21 +106,21 @@ impl Kinds {
                         let kind = kind(value, &kinds);
                         if kind != ValueKind::Single && kind != *known {
                             *known = kind;
-                            is_new = true;
+                            has_changed = true;
                         }
                     }
                 });
             }
         }
 
-        is_new
+        has_changed
     }
 }
 
 /// Returns the kind of an expression.
 pub fn kind(expr: &Expr, kinds: &KindsInScope) -> ValueKind {
-    let known = |all: &[ValueKind], at: u8| {
-        let known = all.get(usize::from(at)).copied();
+    let known = |all: &[ValueKind], index: u8| {
+        let known = all.get(usize::from(index)).copied();
         known.unwrap_or(ValueKind::Single)
     };
 
@@ -147,8 +147,8 @@ pub fn kind(expr: &Expr, kinds: &KindsInScope) -> ValueKind {
 
         Expr::Put(whole, ..) => kind(whole, kinds),
 
-        Expr::Register(at) => known(&kinds.registers, at.0),
-        Expr::Local(at) => known(&kinds.locals, *at),
+        Expr::Register(index) => known(&kinds.registers, index.0),
+        Expr::Local(index) => known(&kinds.locals, *index),
         Expr::Carried(_, message, part) => kinds
             .messages
             .get(usize::from(message.0))

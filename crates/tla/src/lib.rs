@@ -72,26 +72,26 @@ const STANDARD: [&str; 12] = [
 
 /// Turns a program into a TLA+ module, named after the protocol, and a configuration for each of
 /// its searches of every order.
-pub fn export(protocol: &str, program: &Program) -> ModuleFiles {
+pub fn export(protocol_name: &str, program: &Program) -> ModuleFiles {
     // `eventually` and the capacity of a channel depend on exactly which messages are in flight.
     // `loses_nothing` makes every arrival and every loss a step of the module, so it is set for
     // both.
-    let arrives = program.loses_nothing || program.has(&ClaimKind::Eventually);
+    let is_reliable = program.loses_nothing || program.has(&ClaimKind::Eventually);
 
     let mut program = ablation::own(program).into_owned();
     for search in &mut program.searches {
         program.loses_nothing |= search.per_channel.is_some();
-        search.losses |= search.per_channel.is_some() && !arrives;
+        search.losses |= search.per_channel.is_some() && !is_reliable;
     }
 
     let program = &Program {
-        loses_nothing: program.loses_nothing || arrives,
+        loses_nothing: program.loses_nothing || is_reliable,
         ..program
     };
 
-    let module = module_name(protocol);
-    let mut terms = Terms::new(program);
-    let text = module::module(&module, protocol, &mut terms);
+    let module = module_name(protocol_name);
+    let mut translator = Terms::new(program);
+    let text = module::module(&module, protocol_name, &mut translator);
     let mut files = vec![(format!("{module}.tla"), text)];
 
     let searches = program
@@ -99,7 +99,7 @@ pub fn export(protocol: &str, program: &Program) -> ModuleFiles {
         .iter()
         .filter(|search| search.runs == Runs::Every);
     for (number, search) in (1..).zip(searches) {
-        let config = config::config(&terms, search);
+        let config = config::config(&translator, search);
         files.push((format!("{module}-{number}.cfg"), config));
     }
     files
@@ -110,11 +110,11 @@ pub fn refused(program: &Program) -> Diagnostics {
     let program = &*ablation::own(program);
     let mut diagnostics = Diagnostics::new();
 
-    if let Some(place) = &program.order {
+    if let Some(span) = &program.order {
         let message = "channels that keep order are not exported";
         let help = "in the module messages under way are a bag: leave this line out, or number \
                     what is sent and let a guard take the next one";
-        diagnostics.push(Diagnostic::mistake(place.clone(), message).help(help));
+        diagnostics.push(Diagnostic::mistake(span.clone(), message).help(help));
     }
 
     for rule in program.rules() {
@@ -122,11 +122,11 @@ pub fn refused(program: &Program) -> Diagnostics {
             if let Instruction::For(member, _, _, block) = &statement.does
                 && !is_each_its_own(*member, block)
             {
-                let place = program.source.place(statement.range.clone());
+                let span = program.source.place(statement.range.clone());
                 let message = "TLA+ has no lines that are done one after the other";
                 let help = "a `for` can be exported if each member only sends, changes its own \
                             place in a table or becomes a member of a set";
-                diagnostics.push(Diagnostic::mistake(place, message).help(help));
+                diagnostics.push(Diagnostic::mistake(span, message).help(help));
             }
         });
     }
@@ -135,9 +135,9 @@ pub fn refused(program: &Program) -> Diagnostics {
 
 /// Turns the name of a protocol into that of a module: letters, digits and `_`, at least one
 /// letter.
-fn module_name(protocol: &str) -> String {
+fn module_name(protocol_name: &str) -> String {
     let letter = |c: char| if c.is_ascii_alphanumeric() { c } else { '_' };
-    let mut name: String = protocol.chars().map(letter).collect();
+    let mut name: String = protocol_name.chars().map(letter).collect();
 
     if !name.contains(|c: char| c.is_ascii_alphabetic()) {
         name.insert_str(0, "protocol_");
@@ -154,11 +154,11 @@ mod tests {
     use diagnostic::{Diagnostics, Source};
 
     /// Exports a role whose action has this guard and body, and returns the lines of the module.
-    fn lines(guard: &str, does: &str) -> Vec<String> {
+    fn lines(guard: &str, body: &str) -> Vec<String> {
         let text = format!(
             "limit most = 3\n\nrole server\n    got = none\n    log = []\n    seen = {{}}\n\
              \x20   n = 0\n\n\
-             \x20   action go\n        when {guard}\n        {does}\n\n\
+             \x20   action go\n        when {guard}\n        {body}\n\n\
              \x20   action tell\n        when n = 8\n        send take(n) to self\n\n\
              \x20   on take(v) from s\n        got = v\n\n\
              goal reached\n    some a in servers: a.n = 9\n"

@@ -10,12 +10,12 @@ use protocol::program::{RegisterId, Role, Rule, Trigger};
 const WIDTH: usize = 77;
 
 /// Renders the module of a program.
-pub fn module(name: &str, protocol: &str, terms: &mut Terms<'_>) -> String {
+pub fn module(name: &str, protocol_name: &str, translator: &mut Terms<'_>) -> String {
     // These parts are translated first, because they decide which definitions the module needs.
-    let first = terms.first_values();
-    let roles = terms.program.roles.len();
-    let actions: Vec<Vec<Action>> = (0..roles).map(|role| terms.actions(role)).collect();
-    let claims = terms.claims();
+    let initial_state = translator.first_values();
+    let roles = translator.program.roles.len();
+    let actions: Vec<Vec<Action>> = (0..roles).map(|role| translator.actions(role)).collect();
+    let claims = translator.claims();
 
     let title = format!(" MODULE {name} ");
     // TLA+ requires at least four dashes on each side of the title.
@@ -23,20 +23,23 @@ pub fn module(name: &str, protocol: &str, terms: &mut Terms<'_>) -> String {
     let line = "-".repeat(WIDTH);
 
     let mut parts = vec![
-        format!("{dashes}{title}{dashes}\n{}", terms.header(protocol, name)),
-        terms.declarations(),
-        terms.definitions(),
-        first,
-        format!("{line}\n{}", terms.messages()),
+        format!(
+            "{dashes}{title}{dashes}\n{}",
+            translator.header(protocol_name, name)
+        ),
+        translator.declarations(),
+        translator.definitions(),
+        initial_state,
+        format!("{line}\n{}", translator.messages()),
     ];
 
-    for (role, actions) in terms.program.roles.iter().zip(&actions) {
+    for (role, actions) in translator.program.roles.iter().zip(&actions) {
         let texts: Vec<&str> = actions.iter().map(|action| action.text.as_str()).collect();
         let texts = texts.join("\n");
         parts.push(format!("{line}\n\\* role {}\n\n{texts}", role.name));
     }
 
-    parts.push(format!("{line}\n{}", terms.next(&actions)));
+    parts.push(format!("{line}\n{}", translator.next(&actions)));
     if !claims.is_empty() {
         parts.push(format!("{line}\n{claims}"));
     }
@@ -46,7 +49,7 @@ pub fn module(name: &str, protocol: &str, terms: &mut Terms<'_>) -> String {
 
 impl Terms<'_> {
     /// Renders the comment at the beginning of the protocol, and the command that runs TLC.
-    fn header(&self, protocol: &str, name: &str) -> String {
+    fn header(&self, protocol_name: &str, module_name: &str) -> String {
         let mut text = String::new();
         for line in self.program.source.text.lines() {
             let Some(comment) = line.strip_prefix('#') else {
@@ -63,8 +66,8 @@ impl Terms<'_> {
         }
 
         text.push_str(&format!(
-            "\\* Written by `synod export {protocol} --tla`. To check it:\n\
-             \\*     java -cp tla2tools.jar tlc2.TLC -deadlock -config {name}-1.cfg {name}.tla\n"
+            "\\* Written by `synod export {protocol_name} --tla`. To check it:\n\
+             \\*     java -cp tla2tools.jar tlc2.TLC -deadlock -config {module_name}-1.cfg {module_name}.tla\n"
         ));
         text
     }
@@ -78,17 +81,17 @@ impl Terms<'_> {
     fn constants(&self) -> String {
         let program = self.program;
         let names = &self.names;
-        let mut all = vec![(&names.none, "nothing yet: a model value".to_string())];
+        let mut declarations = vec![(&names.none, "nothing yet: a model value".to_string())];
 
-        for (role, called) in program.roles.iter().zip(&names.roles) {
-            let what = format!("how many actors of the role {} take part", role.name);
-            all.push((&called.count, what));
+        for (role, role_names) in program.roles.iter().zip(&names.roles) {
+            let comment = format!("how many actors of the role {} take part", role.name);
+            declarations.push((&role_names.count, comment));
         }
         for ((limit, number), name) in program.limits.iter().zip(&names.limits) {
-            all.push((name, format!("limit {limit} = {number}")));
+            declarations.push((name, format!("limit {limit} = {number}")));
         }
 
-        let mut add = |name, what: &str| all.push((name, what.to_string()));
+        let mut add = |name, comment: &str| declarations.push((name, comment.to_string()));
         add(
             &names.crashes,
             "whether actors of the service crash and restart",
@@ -99,25 +102,28 @@ impl Terms<'_> {
             add(&names.losses, "whether messages get lost");
         }
         if program.counts_clicks() {
-            let what = "how often somebody may click; 0 is any number";
-            add(&names.clicks[1], what);
+            let comment = "how often somebody may click; 0 is any number";
+            add(&names.clicks[1], comment);
         }
         if self.has_room() {
-            let what = "how many messages a channel holds; 0 is any number";
-            add(&names.per_channel, what);
+            let comment = "how many messages a channel holds; 0 is any number";
+            add(&names.per_channel, comment);
         }
 
-        declared("CONSTANTS", &all)
+        declared("CONSTANTS", &declarations)
     }
 
     fn variables(&self) -> String {
         let names = &self.names;
-        let mut all = Vec::new();
-        for (role, called) in self.program.roles.iter().zip(&names.roles) {
-            all.push((&called.holds, format!("what each {} remembers", role.name)));
+        let mut declarations = Vec::new();
+        for (role, role_names) in self.program.roles.iter().zip(&names.roles) {
+            declarations.push((
+                &role_names.holds,
+                format!("what each {} remembers", role.name),
+            ));
         }
 
-        let mut add = |name, what: &str| all.push((name, what.to_string()));
+        let mut add = |name, comment: &str| declarations.push((name, comment.to_string()));
         if self.is_up {
             add(&names.alive, "who has not crashed");
         }
@@ -126,8 +132,8 @@ impl Terms<'_> {
         }
         add(&names.network, "the messages under way: of each type a bag");
 
-        let tuple = commas(all.iter().map(|(name, _)| name));
-        let declared = declared("VARIABLES", &all);
+        let tuple = commas(declarations.iter().map(|(name, _)| name));
+        let declared = declared("VARIABLES", &declarations);
         format!("{declared}\n{} == <<{tuple}>>\n", names.vars)
     }
 
@@ -178,10 +184,10 @@ impl Terms<'_> {
         let Role {
             registers, rules, ..
         } = &self.program.roles[role];
-        let open: Vec<RegisterId> = rules.iter().filter_map(Rule::begins).collect();
+        let chosen: Vec<RegisterId> = rules.iter().filter_map(Rule::begins).collect();
 
-        let is_list = registers.len() > 1;
-        let width = if is_list {
+        let is_multiline = registers.len() > 1;
+        let width = if is_multiline {
             width(registers.iter().map(|register| &register.name))
         } else {
             0
@@ -190,8 +196,8 @@ impl Terms<'_> {
         let mut scope = TermScope::default();
         let mut fields = Vec::new();
 
-        for (at, register) in (0..).map(RegisterId).zip(registers) {
-            let value = if open.contains(&at) {
+        for (id, register) in (0..).map(RegisterId).zip(registers) {
+            let value = if chosen.contains(&id) {
                 self.names.none.clone()
             } else {
                 self.term(&register.first, &mut scope).text
@@ -206,7 +212,7 @@ impl Terms<'_> {
         };
 
         let first = &self.names.roles[role].first;
-        let break_ = if is_list { "\n    " } else { " " };
+        let break_ = if is_multiline { "\n    " } else { " " };
         format!("{first}(self) =={break_}{fields}\n\n")
     }
 
@@ -215,23 +221,23 @@ impl Terms<'_> {
         let mut text = String::from("Init ==\n");
         for (role, names) in self.program.roles.iter().zip(&self.names.roles) {
             let RoleNames {
-                holds,
+                holds: variable,
                 all,
                 first,
                 firsts,
                 ..
             } = names;
 
-            let is_open = role.rules.iter().any(|rule| rule.begins().is_some());
+            let has_choices = role.rules.iter().any(|rule| rule.begins().is_some());
 
-            text.push_str(&if is_open {
+            text.push_str(&if has_choices {
                 format!(
-                    "    /\\ {holds} \\in\n           \
+                    "    /\\ {variable} \\in\n           \
                      {{f \\in [{all} -> UNION {{{firsts}(a) : a \\in {all}}}] :\n               \
                      \\A a \\in {all} : f[a] \\in {firsts}(a)}}\n"
                 )
             } else {
-                format!("    /\\ {holds} = [self \\in {all} |-> {first}(self)]\n")
+                format!("    /\\ {variable} = [self \\in {all} |-> {first}(self)]\n")
             });
         }
 
@@ -273,10 +279,10 @@ impl Terms<'_> {
                 continue;
             };
 
-            let (bound, all) = self.quantify(&rule.locals, choices, &mut scope);
+            let (bound, domain) = self.quantify(&rule.locals, choices, &mut scope);
             let value = &scope.locals[scope.locals.len() - 1].text;
             values.push(format!("!.{} = {value}", rule.locals[0]));
-            sets.push(format!("{} \\in {all}", bound[0]));
+            sets.push(format!("{} \\in {domain}", bound[0]));
         }
 
         if values.is_empty() {
@@ -299,18 +305,18 @@ impl Terms<'_> {
             return String::new();
         }
 
-        let [clicks, most] = &self.names.clicks;
+        let [clicks, maximum] = &self.names.clicks;
         format!(
             "\n\\* Somebody clicks an actor.\nClick ==\n    \
-             /\\ {most} = 0 \\/ {clicks} < {most}\n    \
-             /\\ {clicks}' = IF {most} = 0 THEN 0 ELSE {clicks} + 1\n"
+             /\\ {maximum} = 0 \\/ {clicks} < {maximum}\n    \
+             /\\ {clicks}' = IF {maximum} = 0 THEN 0 ELSE {clicks} + 1\n"
         )
     }
 
     fn network_operators(&self) -> String {
         let network = &self.names.network;
         let duplicates = &self.names.duplicates;
-        let holds = &self.names.roles[0].holds;
+        let variable = &self.names.roles[0].holds;
 
         let comment = if self.program.loses_nothing {
             r"\* A message under way arrives at any moment.".to_string()
@@ -318,7 +324,7 @@ impl Terms<'_> {
             format!(
                 r"\* A message under way arrives at any moment, or never: a loss needs no step.
 \* With `{duplicates}` it stays, to arrive again. A message that would change nothing and send
-\* nothing is no step: that is what conditions like `{holds}' # {holds}` say."
+\* nothing is no step: that is what conditions like `{variable}' # {variable}` say."
             )
         };
 
@@ -352,8 +358,8 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         let mut text = format!("{name} ==\n");
 
         for (names, actions) in self.names.roles.iter().zip(actions) {
-            let called = actions.iter().filter_map(|action| action.called.as_ref());
-            let lines = choices(&called.collect::<Vec<_>>());
+            let action_calls = actions.iter().filter_map(|action| action.called.as_ref());
+            let lines = choices(&action_calls.collect::<Vec<_>>());
 
             match lines.as_slice() {
                 [] => {}
@@ -370,7 +376,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         let counted = self.program.counted_messages();
         let messages = (0..).zip(&self.program.messages);
         let counted: Vec<String> = messages
-            .filter(|(nth, _)| counted >> nth & 1 == 1)
+            .filter(|(index, _)| counted >> index & 1 == 1)
             .map(|(_, name)| format!("\"{name}\""))
             .collect();
 
@@ -413,17 +419,17 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
         }
 
         let network = &self.names.network;
-        let most = &self.names.per_channel;
+        let maximum = &self.names.per_channel;
         let everybody = self.names.everybody();
 
         format!(
             "\n\\* No channel holds too many messages after a step.\n\
-             HasRoom ==\n    \\/ {most} = 0\n    \
+             HasRoom ==\n    \\/ {maximum} = 0\n    \
              \\/ \\A a, b \\in {everybody} :\n           \
              Total([type \\in DOMAIN {network}' |->\n               \
              Cardinality(UNION {{{{<<m, n>> : n \\in 1 .. CopiesIn(m, {network}'[type])}} :\n\
              \x20                  m \\in {{m \\in BagToSet({network}'[type]) : \
-             m.from = a /\\ m.to = b}}}})]) <= {most}\n\n\
+             m.from = a /\\ m.to = b}}}})]) <= {maximum}\n\n\
              Next == Step /\\ HasRoom\n"
         )
     }
@@ -431,19 +437,19 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
     /// Renders the loss of a message, which is a step if its arrival always is.
     fn lose(&self) -> String {
         let names = &self.names;
-        let mut same: Vec<&String> = names.roles.iter().map(|role| &role.holds).collect();
-        same.push(&names.alive);
+        let mut unchanged: Vec<&String> = names.roles.iter().map(|role| &role.holds).collect();
+        unchanged.push(&names.alive);
         if self.program.counts_clicks() {
-            same.push(&names.clicks[0]);
+            unchanged.push(&names.clicks[0]);
         }
-        let same = commas(same);
+        let unchanged = commas(unchanged);
 
         let losses = &names.losses;
         let alive = &names.alive;
         format!(
             "\\* A message gets lost if its receiver is down or, with `{losses}`, at any time.\n\
              Lose(m) ==\n    /\\ {losses} \\/ m.to \\notin {alive}\n    /\\ Receive(m)\n    \
-             /\\ UNCHANGED <<{same}>>\n\n"
+             /\\ UNCHANGED <<{unchanged}>>\n\n"
         )
     }
 
@@ -454,8 +460,8 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
             for message in &self.program.messages {
                 let mut calls = Vec::new();
                 for action in actions {
-                    if let Some(Called::With(name, of)) = &action.called
-                        && of == message
+                    if let Some(Called::With(name, received)) = &action.called
+                        && received == message
                     {
                         calls.push(format!("{name}(self, m)"));
                     }
@@ -529,7 +535,7 @@ Reply(m, msgs) == {network}' = With(Without(m), msgs)
                 }
 
                 let call = match &action.called {
-                    Some(called @ (Called::Alone(_) | Called::Chosen(_))) => call(called),
+                    Some(action_call @ (Called::Alone(_) | Called::Chosen(_))) => call(action_call),
                     Some(Called::With(..)) | None => continue,
                 };
 
@@ -570,16 +576,19 @@ struct Arrival<'a> {
 }
 
 /// Renders a conjunction, one condition per line.
-fn conjunction(all: &[String]) -> String {
-    if all.is_empty() {
+fn conjunction(conditions: &[String]) -> String {
+    if conditions.is_empty() {
         return "    TRUE\n".to_string();
     }
-    all.iter().map(|one| format!("    /\\ {one}\n")).collect()
+    conditions
+        .iter()
+        .map(|condition| format!("    /\\ {condition}\n"))
+        .collect()
 }
 
 /// Renders the call of an action.
-fn call(called: &Called) -> String {
-    match called {
+fn call(action_call: &Called) -> String {
+    match action_call {
         Called::Alone(name) => format!("{name}(self)"),
         Called::Chosen(call) => call.clone(),
         Called::With(name, _) => format!("{name}(self, m)"),
@@ -595,7 +604,7 @@ fn choices(actions: &[&Called]) -> Vec<String> {
 
     let mut lines = Vec::new();
     for same in actions.chunk_by(is_same) {
-        let calls: Vec<String> = same.iter().map(|called| call(called)).collect();
+        let calls: Vec<String> = same.iter().map(|action_call| call(action_call)).collect();
 
         let Called::With(_, message) = same[0] else {
             lines.extend(calls);
@@ -619,10 +628,10 @@ fn declared(keyword: &str, names: &[(&String, String)]) -> String {
     let width = width(names.iter().map(|(name, _)| *name)) + 1;
     let mut text = format!("{keyword}\n");
 
-    for (nth, (name, what)) in names.iter().enumerate() {
-        let comma = if nth + 1 < names.len() { "," } else { "" };
+    for (index, (name, comment)) in names.iter().enumerate() {
+        let comma = if index + 1 < names.len() { "," } else { "" };
         let name = format!("{name}{comma}");
-        text.push_str(&format!("    {name:width$}  \\* {what}\n"));
+        text.push_str(&format!("    {name:width$}  \\* {comment}\n"));
     }
     text
 }

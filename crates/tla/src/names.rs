@@ -147,7 +147,7 @@ impl ModuleNames {
         // first.
 
         let roles = program.roles.iter();
-        let holds: Vec<String> = roles.clone().map(|role| taken.take(&role.name)).collect();
+        let variable: Vec<String> = roles.clone().map(|role| taken.take(&role.name)).collect();
         let all: Vec<String> = roles.clone().map(|role| taken.take(&role.plural)).collect();
         let limits = program
             .limits
@@ -171,12 +171,12 @@ impl ModuleNames {
         let clicks = ["clicks", "clicks_max"].map(|name| taken.take(name));
         let per_channel = taken.take("per_channel");
 
-        let names = roles.zip(holds).zip(all).map(|((role, holds), all)| {
+        let names = roles.zip(variable).zip(all).map(|((role, variable), all)| {
             let name = capitals(&role.name);
-            let mut take = |ending: &str| taken.take(&format!("{name}{ending}"));
+            let mut take = |suffix: &str| taken.take(&format!("{name}{suffix}"));
 
             RoleNames {
-                holds,
+                holds: variable,
                 all,
                 count: take("Count"),
                 first: take("First"),
@@ -213,11 +213,12 @@ impl ModuleNames {
     }
 
     /// Returns a name for a bound variable that is used neither in the module nor in `in_use`.
-    pub fn bound(&self, wanted: &str, others: &[String]) -> String {
+    pub fn bound(&self, preferred: &str, in_use: &[String]) -> String {
         let is_bound = |name: &str| BOUND.contains(&name);
-        let numbered = (2..).map(|n| format!("{wanted}{n}"));
-        let mut all = std::iter::once(wanted.to_string()).chain(numbered);
-        all.find(|name| (is_bound(name) || !self.taken.0.contains(name)) && !others.contains(name))
+        let numbered = (2..).map(|n| format!("{preferred}{n}"));
+        let mut candidates = std::iter::once(preferred.to_string()).chain(numbered);
+        candidates
+            .find(|name| (is_bound(name) || !self.taken.0.contains(name)) && !in_use.contains(name))
             .expect("there are numbers enough")
     }
 }
@@ -228,8 +229,8 @@ struct Taken(BTreeSet<String>);
 
 impl Taken {
     /// Reserves this name, with as many `_` appended as make it unique.
-    fn take(&mut self, wanted: &str) -> String {
-        let mut name = wanted.to_string();
+    fn take(&mut self, preferred: &str) -> String {
+        let mut name = preferred.to_string();
         while self.0.contains(&name) {
             name.push('_');
         }
@@ -239,26 +240,26 @@ impl Taken {
 }
 
 fn claims(program: &Program, taken: &mut Taken) -> Vec<ClaimNames> {
-    let mut all = Vec::new();
+    let mut reserved = Vec::new();
     for claim in &program.claims {
-        all.push(ClaimNames {
+        reserved.push(ClaimNames {
             claim: taken.take(&claim_name(claim)),
             other: String::new(),
         });
     }
 
-    for (claim, names) in program.claims.iter().zip(&mut all) {
+    for (claim, names) in program.claims.iter().zip(&mut reserved) {
         if claim.kind == ClaimKind::Goal {
             names.other = taken.take(&format!("no_{}", claim.name));
         } else if claim.is_followed() {
             names.other = taken.take(&claim.name);
         }
     }
-    all
+    reserved
 }
 
 fn below_zero(program: &Program, taken: &mut Taken) -> BTreeMap<i32, String> {
-    let below: BTreeSet<i32> = program
+    let negative: BTreeSet<i32> = program
         .searches
         .iter()
         .flat_map(|search| &search.limits)
@@ -266,8 +267,8 @@ fn below_zero(program: &Program, taken: &mut Taken) -> BTreeMap<i32, String> {
         .filter(|limit| *limit < 0)
         .collect();
     let name = |limit: i32| taken.take(&format!("minus_{}", limit.unsigned_abs()));
-    let names: Vec<String> = below.iter().copied().map(name).collect();
-    below.into_iter().zip(names).collect()
+    let names: Vec<String> = negative.iter().copied().map(name).collect();
+    negative.into_iter().zip(names).collect()
 }
 
 /// Returns the preferred name for a claim: `acceptor_voted_never_decreases`.
@@ -282,7 +283,7 @@ fn claim_name(claim: &Claim) -> String {
 /// Returns the suffix of the action's name for each rule of a role. Several rules for one message
 /// are numbered.
 fn rules(program: &Program, role: &Role) -> Vec<String> {
-    let all: Vec<String> = role
+    let suffixes: Vec<String> = role
         .rules
         .iter()
         .map(|rule| match &rule.trigger {
@@ -295,11 +296,11 @@ fn rules(program: &Program, role: &Role) -> Vec<String> {
         .collect();
 
     let mut numbered = Vec::new();
-    for (nth, name) in all.iter().enumerate() {
-        let count = |all: &[String]| all.iter().filter(|other| *other == name).count();
+    for (index, name) in suffixes.iter().enumerate() {
+        let count = |suffixes: &[String]| suffixes.iter().filter(|other| *other == name).count();
 
-        if count(&all) > 1 {
-            numbered.push(format!("{name}{}", count(&all[..nth]) + 1));
+        if count(&suffixes) > 1 {
+            numbered.push(format!("{name}{}", count(&suffixes[..index]) + 1));
         } else {
             numbered.push(name.clone());
         }

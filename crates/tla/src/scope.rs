@@ -6,7 +6,7 @@ use protocol::program::{BinaryFunction, Expr};
 
 impl Terms<'_> {
     /// Defines a term with `LET` and returns its name, unless it is short enough to repeat.
-    pub fn named(&self, wanted: &str, term: &Term, scope: &mut TermScope) -> Term {
+    pub fn named(&self, preferred_name: &str, term: &Term, scope: &mut TermScope) -> Term {
         let is_name = scope.lets.iter().any(|(name, _)| *name == term.text);
         if term.is_short() || is_name {
             return term.clone();
@@ -22,7 +22,7 @@ impl Terms<'_> {
         let bound = scope.bound[outside..].iter();
         let parameters = commas(bound.filter(|name| mentions(&term.text, name)));
 
-        let mut name = self.names.bound(wanted, &scope.taken());
+        let mut name = self.names.bound(preferred_name, &scope.taken());
         if !parameters.is_empty() {
             name = format!("{name}({parameters})");
         }
@@ -35,16 +35,16 @@ impl Terms<'_> {
     /// in `a, b \in Servers`.
     pub fn quantify(
         &mut self,
-        wanted: &[String],
+        preferred: &[String],
         domain: &Expr,
         scope: &mut TermScope,
     ) -> (Vec<String>, String) {
         let is_list = self.is_list(domain, scope);
-        let all = match domain {
-            Expr::BinaryFunction(BinaryFunction::Range, least, most) => {
-                let least = self.term(least, scope).within(Binds::Add);
-                let most = self.term(most, scope).within(Binds::Add);
-                format!("{least} .. {most}")
+        let set = match domain {
+            Expr::BinaryFunction(BinaryFunction::Range, low, high) => {
+                let low = self.term(low, scope).within(Binds::Add);
+                let high = self.term(high, scope).within(Binds::Add);
+                format!("{low} .. {high}")
             }
 
             Expr::UnderWay(_) => format!("BagToSet({})", self.term(domain, scope).text),
@@ -52,18 +52,18 @@ impl Terms<'_> {
             _ => self.term(domain, scope).within(Binds::Except),
         };
 
-        scope.depth += wanted.len();
+        scope.depth += preferred.len();
         let is_indexed = is_list && !domain.is_range();
         let is_message = matches!(domain, Expr::UnderWay(_));
         let mut names = Vec::new();
-        for wanted in wanted {
+        for preferred in preferred {
             // A message under way has no name.
-            let wanted = if is_message { "m" } else { wanted };
-            let name = self.names.bound(wanted, &scope.taken());
+            let preferred = if is_message { "m" } else { preferred };
+            let name = self.names.bound(preferred, &scope.taken());
 
             // A list is visited by its positions, because it may contain a value twice.
             let text = if is_indexed {
-                format!("{all}[{name}]")
+                format!("{set}[{name}]")
             } else {
                 name.clone()
             };
@@ -79,19 +79,19 @@ impl Terms<'_> {
             names.push(name);
         }
 
-        let all = if is_indexed {
-            format!("DOMAIN {all}")
+        let set = if is_indexed {
+            format!("DOMAIN {set}")
         } else {
-            all
+            set
         };
-        (names, all)
+        (names, set)
     }
 
     /// Removes the locals that [`Translator::enter_quantifier`] has added.
-    pub fn forget(&self, count: usize, scope: &mut TermScope) {
-        let rest = scope.locals.len() - count;
-        scope.bound.truncate(scope.bound.len() - count);
-        scope.depth -= count;
+    pub fn forget(&self, variable_count: usize, scope: &mut TermScope) {
+        let rest = scope.locals.len() - variable_count;
+        scope.bound.truncate(scope.bound.len() - variable_count);
+        scope.depth -= variable_count;
         scope.locals.truncate(rest);
         scope.kinds.locals.truncate(rest);
     }

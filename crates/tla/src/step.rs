@@ -21,15 +21,18 @@ pub struct Exception {
 impl Terms<'_> {
     /// Renders the conjunct for the actor's new registers, if they change. `is_reset` says that a
     /// crash has reset them first.
-    pub fn change(&self, role: usize, effect: &EffectTerms, forgets: bool) -> Option<String> {
-        let holds = &self.names.roles[role].holds;
-        let mut sets = Vec::new();
+    pub fn change(&self, role: usize, effect: &EffectTerms, is_reset: bool) -> Option<String> {
+        let variable = &self.names.roles[role].holds;
+        let mut clauses = Vec::new();
 
-        for at in &effect.set {
-            let labels = effect.labels.iter().filter(|(of, _)| of == at);
-            sets.push(Exception {
-                name: effect.scope.called[usize::from(at.0)].clone(),
-                value: effect.scope.registers[usize::from(at.0)].text.clone(),
+        for register in &effect.set {
+            let labels = effect
+                .labels
+                .iter()
+                .filter(|(labelled, _)| labelled == register);
+            clauses.push(Exception {
+                name: effect.scope.called[usize::from(register.0)].clone(),
+                value: effect.scope.registers[usize::from(register.0)].text.clone(),
                 comment: labels
                     .map(|(_, label)| self.comment(Some(*label)))
                     .collect(),
@@ -37,17 +40,17 @@ impl Terms<'_> {
         }
 
         // 11 is the column of continuation lines: four more than the text of a conjunct.
-        let change = match (forgets, sets.is_empty()) {
+        let change = match (is_reset, clauses.is_empty()) {
             (false, true) => return None,
             (true, true) => " ![self] = me]".to_string(),
             (true, false) => {
-                let sets = exceptions("!", &sets, 11, "]]");
-                format!(" ![self] = [me EXCEPT{sets}")
+                let clauses = exceptions("!", &clauses, 11, "]]");
+                format!(" ![self] = [me EXCEPT{clauses}")
             }
-            (false, false) => exceptions("![self]", &sets, 11, "]"),
+            (false, false) => exceptions("![self]", &clauses, 11, "]"),
         };
 
-        Some(format!("{holds}' = [{holds} EXCEPT{change}"))
+        Some(format!("{variable}' = [{variable} EXCEPT{change}"))
     }
 
     /// Renders the condition that a message has an effect, if it may have none: then it stays in
@@ -61,10 +64,10 @@ impl Terms<'_> {
             return None;
         }
 
-        let holds = &self.names.roles[role].holds;
-        let mut any: Vec<String> = Vec::new();
+        let variable = &self.names.roles[role].holds;
+        let mut disjuncts: Vec<String> = Vec::new();
         if !effect.set.is_empty() {
-            any.push(format!("{holds}' # {holds}"));
+            disjuncts.push(format!("{variable}' # {variable}"));
         }
 
         for sending in &effect.sends {
@@ -72,23 +75,23 @@ impl Terms<'_> {
                 whom, when, each, ..
             } = sending;
 
-            let mut all = when.clone();
+            let mut conditions = when.clone();
             if let Whom::All(whom) = whom {
-                all.push(format!("{whom} # {{}}"));
+                conditions.push(format!("{whom} # {{}}"));
             }
 
-            let mut is = match all.len() {
+            let mut disjunct = match conditions.len() {
                 0 => "TRUE".to_string(),
-                1 => all.remove(0),
-                _ => format!("({})", all.join(r" /\ ")),
+                1 => conditions.remove(0),
+                _ => format!("({})", conditions.join(r" /\ ")),
             };
 
             for (bound, set) in each.iter().rev() {
-                is = format!("(\\E {bound} \\in {set} : {is})");
+                disjunct = format!("(\\E {bound} \\in {set} : {disjunct})");
             }
-            any.push(is);
+            disjuncts.push(disjunct);
         }
-        Some(any.join(r" \/ "))
+        Some(disjuncts.join(r" \/ "))
     }
 
     /// Renders the conjunct for the messages in flight, if they change.
@@ -132,30 +135,30 @@ impl Terms<'_> {
             return nested;
         }
 
-        let mut through = Vec::new();
+        let mut generators = Vec::new();
         let mut when = sending.when.join(r" /\ ");
         if let [(bound, set)] = sending.each.as_slice()
             && !when.is_empty()
         {
-            through.push(format!("{bound} \\in {{{bound} \\in {set} : {when}}}"));
+            generators.push(format!("{bound} \\in {{{bound} \\in {set} : {when}}}"));
             when.clear();
         } else {
             let each = sending.each.iter();
-            through.extend(each.map(|(bound, set)| format!("{bound} \\in {set}")));
+            generators.extend(each.map(|(bound, set)| format!("{bound} \\in {set}")));
         }
 
         let to = match &sending.whom {
             Whom::One(to) => to.as_str(),
             Whom::All(all) => {
-                through.push(format!("a \\in {all}"));
+                generators.push(format!("a \\in {all}"));
                 "a"
             }
         };
 
-        let all = if through.is_empty() {
+        let all = if generators.is_empty() {
             String::new()
         } else {
-            format!(" : {}", commas(through))
+            format!(" : {}", commas(generators))
         };
 
         let name = &self.program.messages[sending.message];
@@ -165,12 +168,12 @@ impl Terms<'_> {
         let fields = self.fields(sending.message, count).into_iter().zip(carries);
         let fields = commas(fields.map(|(field, value)| format!("{field} |-> {value}")));
 
-        let set = |column: usize, room: usize| {
+        let set = |column: usize, suffix_width: usize| {
             if fields.is_empty() {
                 return format!("{head}]{all}}}");
             }
             let line = format!("{head}, {fields}]{all}}}");
-            if column + line.chars().count() + room < WIDTH {
+            if column + line.chars().count() + suffix_width < WIDTH {
                 return line;
             }
             let indent = " ".repeat(column + 2);
@@ -202,10 +205,9 @@ impl Terms<'_> {
         };
 
         let sets = each.iter().map(|(_, set)| set).chain(inner);
-        let is_nested =
-            each.iter().enumerate().any(|(nth, (bound, _))| {
-                sets.clone().skip(nth + 1).any(|set| mentions(set, bound))
-            }) || (each.len() > 1 && !when.is_empty());
+        let is_nested = each.iter().enumerate().any(|(index, (bound, _))| {
+            sets.clone().skip(index + 1).any(|set| mentions(set, bound))
+        }) || (each.len() > 1 && !when.is_empty());
         if !is_nested {
             return None;
         }
@@ -229,56 +231,60 @@ impl Terms<'_> {
         role: usize,
         rule: &Rule,
         effect: &EffectTerms,
-        forgets: bool,
+        is_reset: bool,
     ) -> Option<String> {
-        let changes = forgets || !effect.set.is_empty();
+        let changes = is_reset || !effect.set.is_empty();
         let receives = matches!(rule.trigger, Trigger::Message { .. });
-        let mut all: Vec<&str> = Vec::new();
-        for (nth, names) in self.names.roles.iter().enumerate() {
-            if nth != role || !changes {
-                all.push(&names.holds);
+        let mut variables: Vec<&str> = Vec::new();
+        for (index, names) in self.names.roles.iter().enumerate() {
+            if index != role || !changes {
+                variables.push(&names.holds);
             }
         }
 
         if self.is_up && rule.trigger != Trigger::Restart {
-            all.push(&self.names.alive);
+            variables.push(&self.names.alive);
         }
         if !receives && effect.sends.is_empty() {
-            all.push(&self.names.network);
+            variables.push(&self.names.network);
         }
         if self.program.counts_clicks() && !rule.is_by_hand() {
-            all.push(&self.names.clicks[0]);
+            variables.push(&self.names.clicks[0]);
         }
 
-        match all.as_slice() {
+        match variables.as_slice() {
             [] => None,
             [one] => Some(format!("UNCHANGED {one}")),
-            _ => Some(format!("UNCHANGED <<{}>>", commas(all))),
+            _ => Some(format!("UNCHANGED <<{}>>", commas(variables))),
         }
     }
 }
 
 /// Renders the clauses after `EXCEPT`, on one line if there is only a short one.
-pub fn exceptions(before: &str, sets: &[Exception], column: usize, end: &str) -> String {
+pub fn exceptions(prefix: &str, clauses: &[Exception], column: usize, end: &str) -> String {
     let length = |it: &Exception| it.value.len() + it.comment.len();
-    if let [one] = sets
-        && column + one.name.len() + length(one) < WIDTH - 45
+    if let [clause] = clauses
+        && column + clause.name.len() + length(clause) < WIDTH - 45
     {
         let Exception {
             name,
             value,
             comment,
-        } = one;
-        return format!(" {before}.{name} = {value}{end}{comment}");
+        } = clause;
+        return format!(" {prefix}.{name} = {value}{end}{comment}");
     }
 
-    let width = sets.iter().map(|one| one.name.len()).max().unwrap_or(0);
+    let width = clauses
+        .iter()
+        .map(|clause| clause.name.len())
+        .max()
+        .unwrap_or(0);
     let indent = " ".repeat(column);
     let mut text = String::new();
 
-    for (nth, one) in sets.iter().enumerate() {
-        let comma = if nth + 1 < sets.len() { "," } else { end };
-        let line = column + before.len() + width + length(one) + comma.len() + 4;
+    for (index, clause) in clauses.iter().enumerate() {
+        let comma = if index + 1 < clauses.len() { "," } else { end };
+        let line = column + prefix.len() + width + length(clause) + comma.len() + 4;
         let space = if line > WIDTH {
             format!("\n{indent}    ")
         } else {
@@ -289,9 +295,9 @@ pub fn exceptions(before: &str, sets: &[Exception], column: usize, end: &str) ->
             name,
             value,
             comment,
-        } = one;
+        } = clause;
         text.push_str(&format!(
-            "\n{indent}{before}.{name:width$} ={space}{value}{comma}{comment}"
+            "\n{indent}{prefix}.{name:width$} ={space}{value}{comma}{comment}"
         ));
     }
     text

@@ -47,10 +47,10 @@ pub struct Term {
 
 impl Term {
     /// Creates a term.
-    pub fn new(text: impl Into<String>, binds: Binds) -> Term {
+    pub fn new(text: impl Into<String>, precedence: Binds) -> Term {
         Term {
             text: text.into(),
-            binds,
+            binds: precedence,
         }
     }
 
@@ -60,8 +60,8 @@ impl Term {
     }
 
     /// Returns its text as an operand, in brackets if the outer operator binds tighter.
-    pub fn within(&self, other: Binds) -> String {
-        if self.binds < other {
+    pub fn within(&self, outer: Binds) -> String {
+        if self.binds < outer {
             format!("({})", self.text)
         } else {
             self.text.clone()
@@ -112,16 +112,16 @@ impl TermScope {
             .iter()
             .map(|(name, _)| name)
             .map(|name| name.split('(').next().unwrap_or(name).to_string());
-        let lives_on = |name: &&String| {
+        let is_still_mentioned = |name: &&String| {
             self.registers
                 .iter()
                 .any(|register| mentions(&register.text, name))
         };
 
-        let mut all = self.bound.clone();
-        all.extend(lets);
-        all.extend(self.used.iter().filter(lives_on).cloned());
-        all
+        let mut names = self.bound.clone();
+        names.extend(lets);
+        names.extend(self.used.iter().filter(is_still_mentioned).cloned());
+        names
     }
 }
 
@@ -133,14 +133,14 @@ pub fn mentions(text: &str, name: &str) -> bool {
 
 /// Joins texts with commas.
 pub fn commas(texts: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    let mut all = String::new();
+    let mut joined = String::new();
     for text in texts {
-        if !all.is_empty() {
-            all.push_str(", ");
+        if !joined.is_empty() {
+            joined.push_str(", ");
         }
-        all.push_str(text.as_ref());
+        joined.push_str(text.as_ref());
     }
-    all
+    joined
 }
 
 /// Translates the parts of a program to TLA+, and records which definitions they need.
@@ -160,7 +160,7 @@ pub struct Terms<'a> {
 impl<'a> Terms<'a> {
     /// Creates a translator for a program.
     pub fn new(program: &'a Program) -> Terms<'a> {
-        let mut terms = Terms {
+        let mut translator = Terms {
             program,
             names: ModuleNames::of(program),
             kinds: Kinds::of(program),
@@ -168,11 +168,11 @@ impl<'a> Terms<'a> {
             needs: BTreeSet::new(),
         };
 
-        if terms.has_room() {
-            terms.needs.insert(Definition::Total);
+        if translator.has_room() {
+            translator.needs.insert(Definition::Total);
         }
 
-        terms
+        translator
     }
 
     /// Returns whether a search limits the number of messages on a channel.
@@ -187,11 +187,11 @@ impl<'a> Terms<'a> {
     pub fn term(&mut self, expr: &Expr, scope: &mut TermScope) -> Term {
         match expr {
             Expr::Value(value) => self.value(value),
-            Expr::Register(at) => self.register(*at, scope),
-            Expr::Local(at) => Term::whole(scope.locals[usize::from(*at)].text.clone()),
+            Expr::Register(index) => self.register(*index, scope),
+            Expr::Local(index) => Term::whole(scope.locals[usize::from(*index)].text.clone()),
             Expr::Me => Term::whole("self"),
             Expr::Everyone(role) => Term::whole(self.names.role(*role).all.clone()),
-            Expr::Limit(at) => Term::whole(self.names.limits[usize::from(*at)].clone()),
+            Expr::Limit(index) => Term::whole(self.names.limits[usize::from(*index)].clone()),
 
             Expr::Function(function, inner) => self.of(*function, inner, scope),
 
@@ -207,8 +207,8 @@ impl<'a> Terms<'a> {
                 self.needs
                     .extend([Definition::Number, Definition::Numbered]);
                 let number = self.term(number, scope).text;
-                let all = &self.names.role(*role).all;
-                Term::whole(format!("Numbered({number}, {all})"))
+                let role_set = &self.names.role(*role).all;
+                Term::whole(format!("Numbered({number}, {role_set})"))
             }
 
             Expr::Not(inner) => {
@@ -222,14 +222,14 @@ impl<'a> Terms<'a> {
 
             Expr::Binary(operator, a, b) => self.binary(*operator, a, b, scope),
             Expr::Record(..) | Expr::Field(..) | Expr::Table(..) => self.compound(expr, scope),
-            Expr::Put(whole, at, value) => self.put(whole, at, value, scope),
+            Expr::Put(whole, index, value) => self.put(whole, index, value, scope),
 
             Expr::RegisterOf(actor, role, register) => {
                 let actor = self.term(actor, scope).text;
-                let holds = &self.names.role(*role).holds;
+                let variable = &self.names.role(*role).holds;
                 let registers = &self.program.roles[*role].registers;
                 let register = &registers[*register].name;
-                Term::whole(format!("{holds}[{actor}].{register}"))
+                Term::whole(format!("{variable}[{actor}].{register}"))
             }
             Expr::UnderWay(message) => {
                 let name = &self.program.messages[*message];
@@ -247,7 +247,7 @@ impl<'a> Terms<'a> {
 
     /// Returns the field name for a value of a message or, after these, for its sender and its
     /// receiver.
-    fn part_of(&self, message: MessageId, part: u8) -> String {
+    fn part_of(&self, message: MessageId, index: u8) -> String {
         let carries = self.program.rules().find_map(|rule| match rule.trigger {
             Trigger::Message {
                 message: known,
@@ -259,14 +259,14 @@ impl<'a> Terms<'a> {
 
         let mut parts = self.fields(message, carries.expect("every message has a rule"));
         parts.extend(["from".to_string(), "to".to_string()]);
-        parts.swap_remove(part.into())
+        parts.swap_remove(index.into())
     }
 
     /// Translates a record, a field of one, or a table.
     fn compound(&mut self, expr: &Expr, scope: &mut TermScope) -> Term {
         match expr {
-            Expr::Record(which, values) => {
-                let names = &self.program.records[usize::from(*which)].fields;
+            Expr::Record(record_index, values) => {
+                let names = &self.program.records[usize::from(*record_index)].fields;
                 let mut fields = Vec::new();
                 for (name, value) in names.iter().zip(values) {
                     fields.push(format!("{name} |-> {}", self.term(value, scope).text));
@@ -274,17 +274,18 @@ impl<'a> Terms<'a> {
                 Term::whole(format!("[{}]", commas(fields)))
             }
 
-            Expr::Field(record, which, field) => {
+            Expr::Field(record, record_index, field) => {
                 self.needs.insert(Definition::Field);
                 let record = self.term(record, scope).text;
-                let field = &self.program.records[usize::from(*which)].fields[usize::from(*field)];
+                let field =
+                    &self.program.records[usize::from(*record_index)].fields[usize::from(*field)];
                 Term::whole(format!("Field({record}, \"{field}\")"))
             }
             Expr::Table(role, value) => {
-                let place = self.names.bound("a", &scope.bound);
-                let all = self.names.role(*role).all.clone();
+                let key = self.names.bound("a", &scope.bound);
+                let role_set = self.names.role(*role).all.clone();
                 let value = self.term(value, scope).text;
-                Term::whole(format!("[{place} \\in {all} |-> {value}]"))
+                Term::whole(format!("[{key} \\in {role_set} |-> {value}]"))
             }
             _ => unreachable!("all else is no record and no table"),
         }
@@ -297,7 +298,7 @@ impl<'a> Terms<'a> {
             Expr::Me | Expr::Actor(..) | Expr::Function(Function::Next | Function::Previous, _) => {
                 true
             }
-            Expr::Local(at) => scope.locals[usize::from(*at)].is_actor,
+            Expr::Local(index) => scope.locals[usize::from(*index)].is_actor,
             _ => false,
         };
 
@@ -333,36 +334,36 @@ impl<'a> Terms<'a> {
     }
 
     /// Translates a read of a register. A long value gets a `LET` name, so that it is not repeated.
-    fn register(&mut self, at: RegisterId, scope: &mut TermScope) -> Term {
-        let at = usize::from(at.0);
-        let now = scope.registers[at].clone();
-        let Some(called) = scope.called.get(at).cloned() else {
-            return now;
+    fn register(&mut self, register_id: RegisterId, scope: &mut TermScope) -> Term {
+        let register_id = usize::from(register_id.0);
+        let current = scope.registers[register_id].clone();
+        let Some(name) = scope.called.get(register_id).cloned() else {
+            return current;
         };
 
-        scope.registers[at] = self.named(&called, &now, scope);
-        scope.registers[at].clone()
+        scope.registers[register_id] = self.named(&name, &current, scope);
+        scope.registers[register_id].clone()
     }
 
     /// Translates a table or a list in which one entry is replaced.
-    fn put(&mut self, whole: &Expr, at: &Expr, value: &Expr, scope: &mut TermScope) -> Term {
-        let is_list = self.is_list(whole, scope);
-        let whole = self.term(whole, scope);
-        let at = if is_list {
-            self.term(at, scope).text
+    fn put(&mut self, container: &Expr, key: &Expr, value: &Expr, scope: &mut TermScope) -> Term {
+        let is_list = self.is_list(container, scope);
+        let container = self.term(container, scope);
+        let key = if is_list {
+            self.term(key, scope).text
         } else {
-            self.actor(at, scope)
+            self.actor(key, scope)
         };
         let value = self.term(value, scope).text;
 
         if is_list {
             self.needs
                 .extend([Definition::Put, Definition::Max, Definition::Item]);
-            return Term::whole(format!("Put({}, {at}, {value})", whole.text));
+            return Term::whole(format!("Put({}, {key}, {value})", container.text));
         }
 
-        let whole = whole.within(Binds::Whole);
-        Term::whole(format!("[{whole} EXCEPT ![{at}] = {value}]"))
+        let container = container.within(Binds::Whole);
+        Term::whole(format!("[{container} EXCEPT ![{key}] = {value}]"))
     }
 
     /// Translates the elements of a set or list literal. Returns `None` for any other expression.
@@ -371,52 +372,55 @@ impl<'a> Terms<'a> {
             Expr::Value(Value::Set(0) | Value::List(_)) => Some(Vec::new()),
 
             Expr::BinaryFunction(BinaryFunction::With, before, last) => {
-                let mut all = self.said(before, scope)?;
-                all.push(self.actor(last, scope));
-                Some(all)
+                let mut elements = self.said(before, scope)?;
+                elements.push(self.actor(last, scope));
+                Some(elements)
             }
             Expr::BinaryFunction(BinaryFunction::Append, before, last) => {
-                let mut all = self.said(before, scope)?;
-                all.push(self.term(last, scope).text);
-                Some(all)
+                let mut elements = self.said(before, scope)?;
+                elements.push(self.term(last, scope).text);
+                Some(elements)
             }
             _ => None,
         }
     }
 
-    fn call(&mut self, need: Definition, arguments: &[&Expr], scope: &mut TermScope) -> Term {
-        self.needs.insert(need);
-        let mut all = Vec::new();
+    fn call(&mut self, definition: Definition, arguments: &[&Expr], scope: &mut TermScope) -> Term {
+        self.needs.insert(definition);
+        let mut texts = Vec::new();
         for argument in arguments {
-            all.push(self.term(argument, scope).text);
+            texts.push(self.term(argument, scope).text);
         }
-        Term::whole(format!("{}({})", need.name(), commas(all)))
+        Term::whole(format!("{}({})", definition.name(), commas(texts)))
     }
 
-    fn of(&mut self, function: Function, inner: &Expr, scope: &mut TermScope) -> Term {
-        let need = match function {
-            Function::Count if matches!(inner, Expr::UnderWay(_)) => {
-                return Term::whole(format!("BagCardinality({})", self.term(inner, scope).text));
+    fn of(&mut self, function: Function, argument: &Expr, scope: &mut TermScope) -> Term {
+        let definition = match function {
+            Function::Count if matches!(argument, Expr::UnderWay(_)) => {
+                return Term::whole(format!(
+                    "BagCardinality({})",
+                    self.term(argument, scope).text
+                ));
             }
 
             Function::Count | Function::First => {
                 let name = if function == Function::First {
                     "Head"
-                } else if self.is_list(inner, scope) {
+                } else if self.is_list(argument, scope) {
                     "Len"
                 } else {
                     "Cardinality"
                 };
-                return Term::whole(format!("{name}({})", self.term(inner, scope).text));
+                return Term::whole(format!("{name}({})", self.term(argument, scope).text));
             }
 
             Function::Rest => {
-                return Term::whole(format!("Tail({})", self.term(inner, scope).text));
+                return Term::whole(format!("Tail({})", self.term(argument, scope).text));
             }
 
             Function::Last => {
                 self.needs.insert(Definition::Item);
-                let list = self.term(inner, scope).text;
+                let list = self.term(argument, scope).text;
                 return Term::whole(format!("Item({list}, Len({list}))"));
             }
 
@@ -429,11 +433,11 @@ impl<'a> Terms<'a> {
             }
 
             Function::Alive => {
-                let actor = self.term(inner, scope).within(Binds::Compare);
+                let actor = self.term(argument, scope).within(Binds::Compare);
                 return Term::new(format!("{actor} \\in {}", self.names.alive), Binds::Compare);
             }
         };
-        self.call(need, &[inner], scope)
+        self.call(definition, &[argument], scope)
     }
 
     fn of_two(
@@ -443,7 +447,7 @@ impl<'a> Terms<'a> {
         b: &Expr,
         scope: &mut TermScope,
     ) -> Term {
-        let need = match function {
+        let definition = match function {
             BinaryFunction::Max => Definition::Max,
             BinaryFunction::Min => Definition::Min,
             BinaryFunction::Agree => Definition::Agree,
@@ -480,7 +484,7 @@ impl<'a> Terms<'a> {
                 return Term::whole(format!("[{receivers} -> {values}]"));
             }
         };
-        self.call(need, &[a, b], scope)
+        self.call(definition, &[a, b], scope)
     }
 
     /// Translates a set or a list that is built from others, or is a part of one.
@@ -493,10 +497,10 @@ impl<'a> Terms<'a> {
     ) -> Term {
         match function {
             BinaryFunction::With | BinaryFunction::Append => {
-                if let Some(all) = self.said(&function.of(a.clone(), b.clone()), scope) {
+                if let Some(elements) = self.said(&function.of(a.clone(), b.clone()), scope) {
                     return Term::whole(match function {
-                        BinaryFunction::With => format!("{{{}}}", commas(all)),
-                        _ => format!("<<{}>>", commas(all)),
+                        BinaryFunction::With => format!("{{{}}}", commas(elements)),
+                        _ => format!("<<{}>>", commas(elements)),
                     });
                 }
 
@@ -523,24 +527,24 @@ impl<'a> Terms<'a> {
             BinaryFunction::Cut => {
                 self.needs.insert(Definition::Min);
                 let list = self.term(a, scope).text;
-                let left = self.term(b, scope).text;
-                Term::whole(format!("SubSeq({list}, 1, Min({left}, Len({list})))"))
+                let length = self.term(b, scope).text;
+                Term::whole(format!("SubSeq({list}, 1, Min({length}, Len({list})))"))
             }
 
             BinaryFunction::From => {
                 self.needs.insert(Definition::Max);
                 let list = self.term(a, scope).text;
-                let at = self.term(b, scope).text;
-                Term::whole(format!("SubSeq({list}, Max({at}, 1), Len({list}))"))
+                let start = self.term(b, scope).text;
+                Term::whole(format!("SubSeq({list}, Max({start}, 1), Len({list}))"))
             }
 
             // A sequence, because a loop goes through the numbers in order.
             BinaryFunction::Range => {
-                let place = self.names.bound("n", &scope.bound);
-                let least = self.term(a, scope).within(Binds::Multiply);
-                let most = self.term(b, scope).within(Binds::Multiply);
+                let index = self.names.bound("n", &scope.bound);
+                let low = self.term(a, scope).within(Binds::Multiply);
+                let high = self.term(b, scope).within(Binds::Multiply);
                 Term::whole(format!(
-                    "[{place} \\in 1 .. {most} - {least} + 1 |-> {least} + {place} - 1]"
+                    "[{index} \\in 1 .. {high} - {low} + 1 |-> {low} + {index} - 1]"
                 ))
             }
             _ => unreachable!("all else makes no set and no list"),
@@ -549,16 +553,16 @@ impl<'a> Terms<'a> {
 
     /// Translates a set or a list to the set of its members.
     fn set_of(&mut self, expr: &Expr, scope: &mut TermScope) -> String {
-        if let Expr::BinaryFunction(BinaryFunction::Range, least, most) = expr {
-            let least = self.term(least, scope).within(Binds::Add);
-            let most = self.term(most, scope).within(Binds::Add);
-            return format!("{least} .. {most}");
+        if let Expr::BinaryFunction(BinaryFunction::Range, low, high) = expr {
+            let low = self.term(low, scope).within(Binds::Add);
+            let high = self.term(high, scope).within(Binds::Add);
+            return format!("{low} .. {high}");
         }
         if !self.is_list(expr, scope) {
             return self.term(expr, scope).text;
         }
-        if let Some(all) = self.said(expr, scope) {
-            return format!("{{{}}}", commas(all));
+        if let Some(elements) = self.said(expr, scope) {
+            return format!("{{{}}}", commas(elements));
         }
 
         let list = self.term(expr, scope).text;
@@ -600,19 +604,21 @@ impl<'a> Terms<'a> {
         };
         let b = self.term(b, scope);
 
-        let (binds, left, right) = match operator {
+        let (precedence, left, right) = match operator {
             // TLA+ does not allow one inside the other without brackets.
             O::Or | O::And => {
-                let binds = if operator == O::Or {
+                let precedence = if operator == O::Or {
                     Binds::Or
                 } else {
                     Binds::And
                 };
                 let part = |term: &Term| match term.binds {
-                    Binds::Or | Binds::And if term.binds != binds => format!("({})", term.text),
+                    Binds::Or | Binds::And if term.binds != precedence => {
+                        format!("({})", term.text)
+                    }
                     _ => term.within(Binds::Or),
                 };
-                (binds, part(&a), part(&b))
+                (precedence, part(&a), part(&b))
             }
             O::Plus => (Binds::Add, a.within(Binds::Add), b.within(Binds::Multiply)),
             O::Minus => (
@@ -631,31 +637,25 @@ impl<'a> Terms<'a> {
                 b.within(Binds::Except),
             ),
         };
-        Term::new(format!("{left} {sign} {right}"), binds)
+        Term::new(format!("{left} {sign} {right}"), precedence)
     }
 
     /// Translates the member of a set or a list whose key is smallest or, with `is_last`, largest.
     /// `keys` is a TLA+ function from members to keys, already negated for `is_last`.
-    fn one_of(
-        &mut self,
-        is_last: bool,
-        domain: &Expr,
-        numbers: &str,
-        scope: &mut TermScope,
-    ) -> Term {
+    fn one_of(&mut self, is_last: bool, domain: &Expr, keys: &str, scope: &mut TermScope) -> Term {
         self.needs.insert(Definition::Least);
         let is_list = self.is_list(domain, scope);
-        let at = self.names.bound("n", &scope.taken());
-        let place = if is_list {
-            at.clone()
+        let variable = self.names.bound("n", &scope.taken());
+        let rank = if is_list {
+            variable.clone()
         } else {
             self.needs.insert(Definition::Place);
-            format!("Place({at})")
+            format!("Place({variable})")
         };
 
         // Ties go to the lowest rank, so negating it selects the last member.
         let sign = if is_last { "-" } else { "" };
-        let least = format!("Least({numbers}, LAMBDA {at} : {sign}{place})");
+        let least = format!("Least({keys}, LAMBDA {variable} : {sign}{rank})");
         if !is_list || domain.is_range() {
             return Term::whole(least);
         }
@@ -671,7 +671,7 @@ impl<'a> Terms<'a> {
         body: &Expr,
         scope: &mut TermScope,
     ) -> Term {
-        let (bound, all) = self.quantify(names, domain, scope);
+        let (bound, set) = self.quantify(names, domain, scope);
         let body = self.term(body, scope);
         self.forget(names.len(), scope);
         let names = commas(&bound);
@@ -682,7 +682,7 @@ impl<'a> Terms<'a> {
             } else {
                 body.text
             };
-            let numbers = format!("[{names} \\in {all} |-> {number}]");
+            let numbers = format!("[{names} \\in {set} |-> {number}]");
             return self.one_of(is_last, domain, &numbers, scope);
         }
 
@@ -700,21 +700,21 @@ impl<'a> Terms<'a> {
         match each {
             Each::Count | Each::Sum if !copies.is_empty() => {
                 self.needs.insert(Definition::Total);
-                Term::whole(format!(r"Total([{names} \in {all} |-> {each_copy}])"))
+                Term::whole(format!(r"Total([{names} \in {set} |-> {each_copy}])"))
             }
-            Each::All => Term::new(format!(r"\A {names} \in {all} : {body}"), Binds::Openly),
-            Each::Some => Term::new(format!(r"\E {names} \in {all} : {body}"), Binds::Openly),
-            Each::Filter => Term::whole(format!(r"{{{names} \in {all} : {body}}}")),
+            Each::All => Term::new(format!(r"\A {names} \in {set} : {body}"), Binds::Openly),
+            Each::Some => Term::new(format!(r"\E {names} \in {set} : {body}"), Binds::Openly),
+            Each::Filter => Term::whole(format!(r"{{{names} \in {set} : {body}}}")),
             Each::Sum => {
                 self.needs.insert(Definition::Total);
-                Term::whole(format!(r"Total([{names} \in {all} |-> {body}])"))
+                Term::whole(format!(r"Total([{names} \in {set} |-> {body}])"))
             }
             Each::Count if bound.len() == 1 => {
-                Term::whole(format!(r"Cardinality({{{names} \in {all} : {body}}})"))
+                Term::whole(format!(r"Cardinality({{{names} \in {set} : {body}}})"))
             }
             Each::First | Each::Last => unreachable!("`one_of` writes these"),
             Each::Count => {
-                let pairs = vec![all.as_str(); bound.len()].join(r" \X ");
+                let pairs = vec![set.as_str(); bound.len()].join(r" \X ");
                 Term::whole(format!(
                     r"Cardinality({{<<{names}>> \in {pairs} : {body}}})"
                 ))
@@ -729,7 +729,7 @@ fn is_above_zero(expr: &Expr) -> bool {
         Expr::Value(Value::Number(number)) => *number > 0,
         Expr::Function(Function::Majority, _) => true,
         // Every role has at least one actor.
-        Expr::Function(Function::Count, of) => matches!(**of, Expr::Everyone(_)),
+        Expr::Function(Function::Count, counted) => matches!(**counted, Expr::Everyone(_)),
         _ => false,
     }
 }

@@ -93,17 +93,21 @@ pub fn file(language: &str) -> String {
 }
 
 /// Returns the language tags of the language files among `paths`: `de` for `words/de.toml`.
-pub fn languages<'a>(files: impl Iterator<Item = &'a String>) -> Vec<&'a str> {
-    files
-        .filter_map(|file| file.strip_prefix("words/")?.strip_suffix(".toml"))
+pub fn languages<'a>(paths: impl Iterator<Item = &'a String>) -> Vec<&'a str> {
+    paths
+        .filter_map(|path| path.strip_prefix("words/")?.strip_suffix(".toml"))
         .collect()
 }
 
 /// Picks the best match for `language` among `available`: for `pt-BR`, that tag or else `pt`.
-pub fn spoken<'a>(language: &str, known: &[&'a str]) -> Option<&'a str> {
-    let is = |tag: &str| known.iter().find(|known| known.eq_ignore_ascii_case(tag));
-    is(language)
-        .or_else(|| is(language.split('-').next()?))
+pub fn spoken<'a>(language: &str, available: &[&'a str]) -> Option<&'a str> {
+    let find_tag = |tag: &str| {
+        available
+            .iter()
+            .find(|available| available.eq_ignore_ascii_case(tag))
+    };
+    find_tag(language)
+        .or_else(|| find_tag(language.split('-').next()?))
         .copied()
 }
 
@@ -160,12 +164,12 @@ impl Words {
     pub fn add_values<'a>(&mut self, values: impl Iterator<Item = (&'a String, &'a String)>) {
         for (value, translated) in values {
             // These are not plural forms, but `Counted` serializes as the map that scripts expect.
-            let all = self
+            let entry = self
                 .texts
                 .entry(VALUES.to_string())
                 .or_insert_with(|| Wording::Counted(BTreeMap::new()));
-            if let Wording::Counted(all) = all {
-                all.insert(value.replace('_', " "), translated.clone());
+            if let Wording::Counted(entry) = entry {
+                entry.insert(value.replace('_', " "), translated.clone());
             }
         }
     }
@@ -207,8 +211,8 @@ impl Words {
     /// # Panics
     ///
     /// If there is no such text.
-    pub fn with(&self, name: &str, parts: &[(&str, &str)]) -> String {
-        filled(self.of(name), parts)
+    pub fn with(&self, name: &str, arguments: &[(&str, &str)]) -> String {
+        filled(self.of(name), arguments)
     }
 
     /// Joins items into a list in this language: `1 and 2`. Empty if there are none.
@@ -216,9 +220,9 @@ impl Words {
     /// # Panics
     ///
     /// If there is no text called `and`.
-    pub fn joined(&self, all: impl Iterator<Item = String>) -> String {
+    pub fn joined(&self, items: impl Iterator<Item = String>) -> String {
         let joined =
-            all.reduce(|first, last| self.with("and", &[("first", &first), ("last", &last)]));
+            items.reduce(|first, last| self.with("and", &[("first", &first), ("last", &last)]));
         joined.unwrap_or_default()
     }
 
@@ -228,11 +232,11 @@ impl Words {
     /// # Panics
     ///
     /// If there is no such text.
-    pub fn counted(&self, name: &str, n: u64, written: &str) -> String {
+    pub fn counted(&self, name: &str, count: u64, formatted_count: &str) -> String {
         let Some(Wording::Counted(forms)) = self.texts.get(name) else {
             panic!("no word `{name}` is counted")
         };
-        let form = match self.rules.select(n) {
+        let form = match self.rules.select(count) {
             Ok(PluralCategory::ZERO) => "zero",
             Ok(PluralCategory::ONE) => "one",
             Ok(PluralCategory::TWO) => "two",
@@ -242,19 +246,19 @@ impl Words {
         };
 
         let text = forms.get(form).or_else(|| forms.get("other"));
-        filled(text.map_or("", String::as_str), &[("n", written)])
+        filled(text.map_or("", String::as_str), &[("n", formatted_count)])
     }
 
     /// Returns all texts by name, plus `language`, for templates and scripts. A text that depends
     /// on a number is an object with one entry per plural form.
     pub fn all(&self) -> serde_json::Map<String, serde_json::Value> {
-        let mut all = serde_json::Map::new();
+        let mut object = serde_json::Map::new();
         for (name, text) in &self.texts {
             let text = serde_json::to_value(text).expect("texts are JSON");
-            all.insert(name.clone(), text);
+            object.insert(name.clone(), text);
         }
-        all.insert("language".to_string(), self.language.as_str().into());
-        all
+        object.insert("language".to_string(), self.language.as_str().into());
+        object
     }
 }
 
@@ -266,17 +270,17 @@ fn plural_rules(tag: &str) -> Option<PluralRules> {
 
 /// Fills in the placeholders of `template`. An unknown placeholder becomes empty, and braces inside
 /// arguments are not expanded.
-pub fn filled(text: &str, parts: &[(&str, &str)]) -> String {
-    let mut out = String::with_capacity(text.len());
-    let mut rest = text;
+pub fn filled(template: &str, arguments: &[(&str, &str)]) -> String {
+    let mut out = String::with_capacity(template.len());
+    let mut rest = template;
     while let Some((before, after)) = rest.split_once('{') {
-        let Some((hole, after)) = after.split_once('}') else {
+        let Some((placeholder, after)) = after.split_once('}') else {
             break;
         };
         out.push_str(before);
 
-        let part = parts.iter().find(|(name, _)| *name == hole);
-        out.push_str(part.map_or("", |(_, part)| part));
+        let argument = arguments.iter().find(|(name, _)| *name == placeholder);
+        out.push_str(argument.map_or("", |(_, argument)| argument));
         rest = after;
     }
     out + rest
@@ -297,8 +301,8 @@ fn read(mut keys: Keys<'_>) -> Placeds {
     keys.finish();
 
     let mut texts = Placeds::new();
-    for (name, Placed { value, place }) in plain.into_iter().flatten() {
-        texts.insert(name.value, (place, Wording::Plain(value)));
+    for (name, Placed { value, place: span }) in plain.into_iter().flatten() {
+        texts.insert(name.value, (span, Wording::Plain(value)));
     }
     for (name, forms) in counted.into_iter().flatten() {
         let forms = forms.all_strings();
@@ -329,60 +333,56 @@ fn read(mut keys: Keys<'_>) -> Placeds {
 
 /// Warns about texts that a language lacks, that no page uses, or whose placeholders differ from
 /// English. Removes those that pages cannot use.
-fn compare(reader: &Reader, texts: &mut Placeds, known: &Placeds) {
-    let lacking: Vec<&str> = missing(known, texts).map(|(name, _)| name).collect();
-    if !lacking.is_empty() {
-        let message = format!("not translated: {}", few(&lacking));
+fn compare(reader: &Reader, texts: &mut Placeds, english_texts: &Placeds) {
+    let untranslated: Vec<&str> = missing(english_texts, texts)
+        .map(|(name, _)| name)
+        .collect();
+    if !untranslated.is_empty() {
+        let message = format!("not translated: {}", few(&untranslated));
         let help = "pages show the English texts, which are in words/en.toml";
         reader.warning(&reader.place(0..0), message, help);
     }
 
-    let unused: Vec<(&str, Place)> = missing(texts, known).collect();
-    if let Some((first, place)) = unused.first() {
+    let unused: Vec<(&str, Place)> = missing(texts, english_texts).collect();
+    if let Some((first, span)) = unused.first() {
         let names: Vec<&str> = unused.iter().map(|(name, _)| *name).collect();
-        let help = match suggest::nearest(first, known.keys().map(String::as_str)) {
-            Some(meant) => format!("did you mean `{meant}`? Otherwise, it can be removed"),
+        let help = match suggest::nearest(first, english_texts.keys().map(String::as_str)) {
+            Some(closest) => format!("did you mean `{closest}`? Otherwise, it can be removed"),
             None => "pages have changed since; remove what they no longer use".to_string(),
         };
-        reader.warning(place, format!("no page uses {}", few(&names)), help);
+        reader.warning(span, format!("no page uses {}", few(&names)), help);
     }
 
-    texts.retain(|name, (place, text)| match known.get(name) {
-        Some((_, english)) => is_usable(reader, name, place, text, english),
+    texts.retain(|name, (span, text)| match english_texts.get(name) {
+        Some((_, english)) => is_usable(reader, name, span, text, english),
         None => true,
     });
 }
 
 /// Warns if a translation differs from the English text in kind or placeholders. Returns whether
 /// pages can still use it.
-fn is_usable(
-    reader: &Reader,
-    name: &str,
-    place: &Place,
-    text: &Wording,
-    english: &Wording,
-) -> bool {
+fn is_usable(reader: &Reader, name: &str, span: &Place, text: &Wording, english: &Wording) -> bool {
     if std::mem::discriminant(text) != std::mem::discriminant(english) {
         let message = format!("`{name}` is in the wrong table");
         let help = "words/en.toml has it in the other one of [words] and [counted]. Until you \
                     move it, pages show the English text";
-        reader.warning(place, message, help);
+        reader.warning(span, message, help);
         return false;
     }
 
-    let (holes, filled) = (text.holes(), english.holes());
+    let (actual, expected) = (text.holes(), english.holes());
     // Omitting a placeholder is harmless, but nothing would fill in an unknown one.
-    let is_usable = holes.is_subset(&filled);
+    let is_usable = actual.is_subset(&expected);
 
-    if holes != filled {
-        let so = if is_usable {
+    if actual != expected {
+        let consequence = if is_usable {
             ""
         } else {
             ", so pages show the English text"
         };
-        let message = format!("`{name}` is filled with {}", listed(&filled));
-        let help = format!("it has places for {}{so}", listed(&holes));
-        reader.warning(place, message, help);
+        let message = format!("`{name}` is filled with {}", listed(&expected));
+        let help = format!("it has places for {}{consequence}", listed(&actual));
+        reader.warning(span, message, help);
     }
     is_usable
 }
@@ -390,31 +390,31 @@ fn is_usable(
 /// Returns the names and spans of the texts in `all` that are not in `others`.
 fn missing<'a>(all: &'a Placeds, others: &Placeds) -> impl Iterator<Item = (&'a str, Place)> {
     let all = all.iter().filter(|(name, _)| !others.contains_key(*name));
-    all.map(|(name, (place, _))| (name.as_str(), place.clone()))
+    all.map(|(name, (span, _))| (name.as_str(), span.clone()))
 }
 
 /// Formats the first five names, and the number of the others.
 fn few(names: &[&str]) -> String {
-    let shown = names
+    let first = names
         .iter()
         .take(5)
         .map(|name| format!("`{name}`"))
         .collect::<Vec<_>>()
         .join(", ");
     match names.len().saturating_sub(5) {
-        0 => shown,
-        more => format!("{shown} and {more} more"),
+        0 => first,
+        more => format!("{first} and {more} more"),
     }
 }
 
 /// Formats placeholders for a message: `{from}, {to}`.
-fn listed(holes: &BTreeSet<&str>) -> String {
-    if holes.is_empty() {
+fn listed(placeholders: &BTreeSet<&str>) -> String {
+    if placeholders.is_empty() {
         return "nothing".to_string();
     }
-    holes
+    placeholders
         .iter()
-        .map(|hole| format!("{{{hole}}}"))
+        .map(|name| format!("{{{name}}}"))
         .collect::<Vec<_>>()
         .join(", ")
 }
@@ -422,13 +422,13 @@ fn listed(holes: &BTreeSet<&str>) -> String {
 /// Capitalizes each sentence, even after a symbol: `✕ Acceptor 1 refuses.`
 pub fn capitalized(sentences: &str) -> String {
     let mut out = String::with_capacity(sentences.len());
-    let mut begins = true;
+    let mut is_sentence_start = true;
 
     for character in sentences.chars() {
-        begins |= character == ' ' && out.ends_with('.');
-        if begins && character.is_alphanumeric() {
+        is_sentence_start |= character == ' ' && out.ends_with('.');
+        if is_sentence_start && character.is_alphanumeric() {
             out.extend(character.to_uppercase());
-            begins = false;
+            is_sentence_start = false;
         } else {
             out.push(character);
         }

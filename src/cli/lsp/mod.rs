@@ -30,13 +30,15 @@ pub fn serve(options: &Options) -> Result<(), Failure> {
     // Editors only report what changes on the disk, such as a table that a spreadsheet saves, if
     // the server asks for it.
     let params = serde_json::from_value::<InitializeParams>(params);
-    let reports = params.is_ok_and(|params| can_watch_files(&params.capabilities));
-    if reports {
+    let editor_watches_files = params.is_ok_and(|params| can_watch_files(&params.capabilities));
+    if editor_watches_files {
         let _ = client.sender.send(watch_files_request().into());
     }
 
     let (mut files, sender) = (OpenFiles::default(), client.sender.clone());
-    let checker = Checker::start(options, reports, move |message| drop(sender.send(message)));
+    let checker = Checker::start(options, editor_watches_files, move |message| {
+        drop(sender.send(message))
+    });
 
     for message in &client.receiver {
         match message {

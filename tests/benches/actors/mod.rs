@@ -162,41 +162,41 @@ impl Node {
         }
     }
 
-    fn give_up(&self, one: &mut Proposer, serial: i32) {
-        one.serial = serial;
-        one.phase = Phase::Refused;
-        (one.prepared, one.votes, one.adopted) = (0, 0, -1);
+    fn give_up(&self, proposer: &mut Proposer, serial: i32) {
+        proposer.serial = serial;
+        proposer.phase = Phase::Refused;
+        (proposer.prepared, proposer.votes, proposer.adopted) = (0, 0, -1);
     }
 
-    fn propose(&self, one: &mut Proposer, does: &Instruction, o: &mut Out<Self>) {
+    fn propose(&self, proposer: &mut Proposer, action: &Instruction, o: &mut Out<Self>) {
         let cast = self.cast;
         let proposers = i32::try_from(cast.proposers).expect("a small cast");
-        match does {
+        match action {
             Instruction::Prepare => {
-                one.phase = Phase::Preparing;
-                one.used = one.serial;
-                one.attempts += 1;
-                all(cast.acceptors()).for_each(|to| o.send(to, Msg::Prepare(one.serial)));
+                proposer.phase = Phase::Preparing;
+                proposer.used = proposer.serial;
+                proposer.attempts += 1;
+                all(cast.acceptors()).for_each(|to| o.send(to, Msg::Prepare(proposer.serial)));
             }
             Instruction::Propose => {
-                one.phase = Phase::Voting;
-                let accept = Msg::Accept(one.serial, one.request);
+                proposer.phase = Phase::Voting;
+                let accept = Msg::Accept(proposer.serial, proposer.request);
                 all(cast.acceptors()).for_each(|to| o.send(to, accept.clone()));
             }
             Instruction::Announce => {
-                one.phase = Phase::Elected;
-                all(cast.learners()).for_each(|to| o.send(to, Msg::Elected(one.request)));
+                proposer.phase = Phase::Elected;
+                all(cast.learners()).for_each(|to| o.send(to, Msg::Elected(proposer.request)));
             }
-            Instruction::GiveUp => self.give_up(one, one.serial + proposers),
-            Instruction::Retry => one.phase = Phase::Idle,
+            Instruction::GiveUp => self.give_up(proposer, proposer.serial + proposers),
+            Instruction::Retry => proposer.phase = Phase::Idle,
             Instruction::Crash => {
-                let serial = if one.used == one.serial {
-                    one.serial + proposers
+                let serial = if proposer.used == proposer.serial {
+                    proposer.serial + proposers
                 } else {
-                    one.serial
+                    proposer.serial
                 };
-                let (used, attempts) = (one.used, one.attempts);
-                *one = Proposer {
+                let (used, attempts) = (proposer.used, proposer.attempts);
+                *proposer = Proposer {
                     used,
                     attempts,
                     ..self.fresh(serial)
@@ -207,42 +207,51 @@ impl Node {
     }
 
     /// Returns whether the guard of a proposer's action holds.
-    fn may(&self, one: &Proposer, does: &Instruction) -> bool {
-        let busy = matches!(one.phase, Phase::Preparing | Phase::Voting);
-        let left = one.attempts < self.cast.tries;
-        match does {
-            Instruction::Prepare => one.phase == Phase::Idle && one.request.is_some() && left,
+    fn may(&self, proposer: &Proposer, action: &Instruction) -> bool {
+        let busy = matches!(proposer.phase, Phase::Preparing | Phase::Voting);
+        let has_tries_left = proposer.attempts < self.cast.tries;
+        match action {
+            Instruction::Prepare => {
+                proposer.phase == Phase::Idle && proposer.request.is_some() && has_tries_left
+            }
             Instruction::Propose => {
-                one.phase == Phase::Preparing && one.prepared.count_ones() >= self.cast.majority()
+                proposer.phase == Phase::Preparing
+                    && proposer.prepared.count_ones() >= self.cast.majority()
             }
             Instruction::Announce => {
-                one.phase == Phase::Voting && one.votes.count_ones() >= self.cast.majority()
+                proposer.phase == Phase::Voting
+                    && proposer.votes.count_ones() >= self.cast.majority()
             }
             Instruction::GiveUp => busy,
-            Instruction::Retry => one.phase == Phase::Refused && left,
+            Instruction::Retry => proposer.phase == Phase::Refused && has_tries_left,
             Instruction::Crash => true,
             Instruction::Ask => false,
         }
     }
 
-    fn hear(&self, one: &mut Proposer, src: Id, msg: &Msg) {
+    fn hear(&self, proposer: &mut Proposer, src: Id, msg: &Msg) {
         let proposers = i32::try_from(self.cast.proposers).expect("a small cast");
         let bit = 1 << usize::from(src);
         match *msg {
-            Msg::Request(request) if one.request.is_none() => one.request = Some(request),
-            Msg::Promise(s, voted, request) if one.phase == Phase::Preparing && s == one.serial => {
-                one.prepared |= bit;
-                if self.cast.adopts && voted > one.adopted {
-                    (one.adopted, one.request) = (voted, request);
+            Msg::Request(request) if proposer.request.is_none() => proposer.request = Some(request),
+            Msg::Promise(s, voted, request)
+                if proposer.phase == Phase::Preparing && s == proposer.serial =>
+            {
+                proposer.prepared |= bit;
+                if self.cast.adopts && voted > proposer.adopted {
+                    (proposer.adopted, proposer.request) = (voted, request);
                 }
             }
-            Msg::Vote(s) if one.phase == Phase::Voting && s == one.serial => one.votes |= bit,
+            Msg::Vote(s) if proposer.phase == Phase::Voting && s == proposer.serial => {
+                proposer.votes |= bit
+            }
             Msg::Refuse(s, highest)
-                if matches!(one.phase, Phase::Preparing | Phase::Voting) && s == one.serial =>
+                if matches!(proposer.phase, Phase::Preparing | Phase::Voting)
+                    && s == proposer.serial =>
             {
                 // Each proposer owns every nth serial; skip to its first one above `highest`.
-                let rounds = (highest - one.serial).div_euclid(proposers) + 1;
-                self.give_up(one, one.serial + proposers * rounds);
+                let rounds = (highest - proposer.serial).div_euclid(proposers) + 1;
+                self.give_up(proposer, proposer.serial + proposers * rounds);
             }
             _ => {}
         }
@@ -258,15 +267,15 @@ impl Actor for Node {
 
     fn on_start(&self, id: Id, _: &Option<()>, o: &mut Out<Self>) -> State {
         let (id, cast) = (usize::from(id), self.cast);
-        let mut may = Vec::new();
+        let mut timers = Vec::new();
         let state = if id < cast.clients {
-            may.push(Instruction::Ask);
+            timers.push(Instruction::Ask);
             State::Client {
                 waits: false,
                 answer: None,
             }
         } else if cast.proposers().contains(&id) {
-            may.extend([
+            timers.extend([
                 Instruction::Prepare,
                 Instruction::Propose,
                 Instruction::Announce,
@@ -286,15 +295,16 @@ impl Actor for Node {
         };
         // The other actors lose nothing in a crash.
         if cast.crashes && matches!(state, State::Proposer(_)) {
-            may.push(Instruction::Crash);
+            timers.push(Instruction::Crash);
         }
-        may.into_iter()
-            .for_each(|does| o.set_timer(does, model_timeout()));
+        timers
+            .into_iter()
+            .for_each(|action| o.set_timer(action, model_timeout()));
         state
     }
 
-    fn on_timeout(&self, id: Id, state: &mut Cow<State>, does: &Instruction, o: &mut Out<Self>) {
-        o.set_timer(does.clone(), model_timeout());
+    fn on_timeout(&self, id: Id, state: &mut Cow<State>, action: &Instruction, o: &mut Out<Self>) {
+        o.set_timer(action.clone(), model_timeout());
         match &**state {
             State::Client {
                 waits: false,
@@ -307,10 +317,10 @@ impl Actor for Node {
                 let number = u8::try_from(usize::from(id) + 1).expect("a small cast");
                 all(self.cast.proposers()).for_each(|to| o.send(to, Msg::Request(number)));
             }
-            State::Proposer(one) if self.may(one, does) => {
-                let mut after = one.clone();
-                self.propose(&mut after, does, o);
-                if after != *one {
+            State::Proposer(proposer) if self.may(proposer, action) => {
+                let mut after = proposer.clone();
+                self.propose(&mut after, action, o);
+                if after != *proposer {
                     *state.to_mut() = State::Proposer(after);
                 }
             }

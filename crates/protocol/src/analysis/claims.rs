@@ -106,50 +106,50 @@ impl Checker {
 
     /// Checks `never decreases acceptor.highest`, a claim about this register of each acceptor.
     fn claim_about_register(&mut self, node: &ClaimNode) -> Option<Claim> {
-        let ExprKind::Field(of, name) = &node.condition.kind else {
+        let ExprKind::Field(owner, name) = &node.condition.kind else {
             return None;
         };
-        let ExprKind::Name(text) = &of.kind else {
+        let ExprKind::Name(text) = &owner.kind else {
             return None;
         };
 
-        let of = Named {
+        let owner = Named {
             text: text.clone(),
-            range: of.range.clone(),
+            range: owner.range.clone(),
         };
-        let (role, register) = self.field_of(&of, name)?;
-        let place = self.place(&name.range);
+        let (role, register) = self.field_of(&owner, name)?;
+        let span = self.place(&name.range);
 
         match node.kind {
             ClaimKind::Never(Never::Decreases) => {
                 self.types
-                    .want(Type::Number, self.holds(role, register), &place);
+                    .want(Type::Number, self.holds(role, register), &span);
             }
             ClaimKind::Never(Never::Ends) => {
                 let help = "give it a name, and write the condition below it: `never ends NAME`";
                 let message = "only a condition can end";
-                self.mistake(place.clone(), message, help);
+                self.mistake(span.clone(), message, help);
             }
             _ => {}
         }
 
         let say = node.say.as_ref().and_then(|text| self.plain_sentence(text));
         let value = Expr::RegisterOf(Box::new(Expr::Local(0)), role, register);
-        let (names, all) = (vec!["a".to_string()], Expr::Everyone(role));
+        let (names, actors) = (vec!["a".to_string()], Expr::Everyone(role));
 
         Some(Claim {
             kind: node.kind.clone(),
-            name: format!("{}.{}", of.text, name.text),
+            name: format!("{}.{}", owner.text, name.text),
             lasts: false,
             when: None,
             condition: Condition {
-                body: Expr::Each(Each::All, 0, names, Box::new(all), Box::new(value)),
+                body: Expr::Each(Each::All, 0, names, Box::new(actors), Box::new(value)),
                 depth: 1,
                 range: name.range.clone(),
             },
             register: Some((role, register)),
             say: say.unwrap_or_default(),
-            place,
+            place: span,
         })
     }
 
@@ -200,17 +200,17 @@ impl Checker {
             self.go_through(names, domain, &mut scope)?;
         }
 
-        let is_of_states = claim.kind.decided_by() == DecidedBy::States;
+        let is_about_states = claim.kind.decided_by() == DecidedBy::States;
         let mut body = &claim.condition;
         loop {
             body = match &body.kind {
-                ExprKind::Each(it, all, inner) if *it == each && is_of_states => {
-                    for (names, domain) in all {
+                ExprKind::Each(found, bindings, inner) if *found == each && is_about_states => {
+                    for (names, domain) in bindings {
                         self.go_through(names, domain, &mut scope)?;
                     }
                     inner
                 }
-                ExprKind::Binary(it, _, last) if *it == operator && is_of_states => last,
+                ExprKind::Binary(found, _, last) if *found == operator && is_about_states => last,
                 _ => break,
             };
         }
@@ -226,17 +226,17 @@ impl Checker {
     }
 
     /// Checks the `for` clause of a claim, and adds its variables to the scope.
-    fn domains(&mut self, each: &tree::Members, scope: &mut Scope) -> Option<Vec<Domain>> {
+    fn domains(&mut self, bindings: &tree::Members, scope: &mut Scope) -> Option<Vec<Domain>> {
         let mut domains = Vec::new();
-        for (names, domain) in each {
+        for (names, domain) in bindings {
             let first = small(scope.locals.len())?;
             let checked = self.go_through(names, domain, scope)?;
-            let mut depends = false;
+            let mut depends_on_state = false;
             visit::expressions(&checked, &mut |expr| {
                 let changes = matches!(expr, Expr::RegisterOf(..) | Expr::UnderWay(_));
-                depends |= changes || expr.reads_crashes();
+                depends_on_state |= changes || expr.reads_crashes();
             });
-            if depends {
+            if depends_on_state {
                 let message = "a step may change the values that this loops over";
                 let help = "loop over all actors of a role, or over numbers like `1 to 3`, and \
                             put the rest into the condition";
@@ -263,14 +263,14 @@ impl Checker {
     }
 
     fn search(&self, search: &tree::SearchNode, tree: &Tree) -> Option<Search> {
-        let place = self.place(&search.range);
+        let span = self.place(&search.range);
         let cast = self.searched_cast(search)?;
         let (limits, states, clicks) = self.numbers(search, tree);
-        let per_channel = search.per_channel.and_then(|most| self.bound(most, &place));
+        let per_channel = search.per_channel.and_then(|most| self.bound(most, &span));
         let runs = match search.runs {
             Runs::Every => Runs::Every,
-            Runs::Orders(count) => Runs::Orders(self.count(count, &place)),
-            Runs::Timed(count) => Runs::Timed(self.count(count, &place)),
+            Runs::Orders(count) => Runs::Orders(self.count(count, &span)),
+            Runs::Timed(count) => Runs::Timed(self.count(count, &span)),
         };
 
         let tree::SearchNode {
@@ -286,7 +286,7 @@ impl Checker {
         if (clicks.is_some() || per_channel.is_some()) && matches!(runs, Runs::Timed(_)) {
             let message = "timed runs end by themselves, so they need no bounds";
             let help = "remove `clicks` and `per channel`; they are for searches of orders";
-            self.mistake(place.clone(), message, help);
+            self.mistake(span.clone(), message, help);
         }
 
         let search = Search {
@@ -301,14 +301,14 @@ impl Checker {
             states,
             clicks,
             per_channel,
-            place,
+            place: span,
         };
         Some(search)
     }
 
     /// Checks the cast of a search, and returns the number of actors of each role.
     fn searched_cast(&self, search: &tree::SearchNode) -> Option<Vec<u8>> {
-        let place = self.place(&search.range);
+        let span = self.place(&search.range);
         let mut cast = vec![0u8; self.roles.len()];
 
         for (count, name) in &search.cast {
@@ -329,17 +329,17 @@ impl Checker {
             cast[usize::from(role.0)] = u8::try_from(*count).ok()?;
         }
 
-        if let Some(lacking) = cast.iter().position(|count| *count == 0) {
-            let role = &self.roles[lacking].0.text;
+        if let Some(missing) = cast.iter().position(|count| *count == 0) {
+            let role = &self.roles[missing].0.text;
             let message = format!("the search has no {role}");
             return self
-                .mistake(place, message, format!("add `1 {role}`"))
+                .mistake(span, message, format!("add `1 {role}`"))
                 .none();
         }
 
         if cast.iter().map(|count| usize::from(*count)).sum::<usize>() > ACTORS_MAX {
             let message = format!("more than {ACTORS_MAX} actors");
-            return self.mistake(place, message, "search a smaller cast").none();
+            return self.mistake(span, message, "search a smaller cast").none();
         }
 
         Some(cast)
@@ -417,13 +417,13 @@ impl Checker {
             return;
         }
 
-        let is_eventual = tree
+        let has_eventually = tree
             .claims
             .iter()
             .any(|claim| claim.kind == ClaimKind::Eventually);
-        let has_effect = keeps_order(tree) || self.asks_of_messages || is_eventual;
+        let has_effect = keeps_order(tree) || self.asks_of_messages || has_eventually;
 
-        if search.fair_losses && !is_eventual {
+        if search.fair_losses && !has_eventually {
             report(
                 "losses are fair only if something must eventually happen",
                 "remove `fair`, or add a claim that says `eventually`",
@@ -438,24 +438,24 @@ impl Checker {
     }
 
     /// Checks the number of random orders or timed runs.
-    fn count(&self, count: i32, place: &Place) -> u32 {
+    fn count(&self, count: i32, span: &Place) -> u32 {
         if !(1..=RUNS_MAX).contains(&count) {
             let help = format!("write a number from 1 to {RUNS_MAX}");
             let message = format!("{count} runs cannot be searched");
-            self.mistake(place.clone(), message, help);
+            self.mistake(span.clone(), message, help);
         }
         count.unsigned_abs()
     }
 
     /// Checks a maximum number of clicks, or of messages on a channel.
-    fn bound(&self, most: i32, place: &Place) -> Option<u16> {
-        let bound = u16::try_from(most)
+    fn bound(&self, maximum: i32, span: &Place) -> Option<u16> {
+        let bound = u16::try_from(maximum)
             .ok()
-            .filter(|most| (1..=BOUND_MAX).contains(most));
+            .filter(|maximum| (1..=BOUND_MAX).contains(maximum));
         if bound.is_none() {
-            let message = format!("a run cannot be limited to {most}");
+            let message = format!("a run cannot be limited to {maximum}");
             let help = format!("write a number from 1 to {BOUND_MAX}");
-            self.mistake(place.clone(), message, help);
+            self.mistake(span.clone(), message, help);
         }
         bound
     }
@@ -483,16 +483,16 @@ impl Checker {
             }
 
             match self.limits.iter().position(|limit| limit.text == name.text) {
-                Some(at) => {
-                    self.note("limit", name, &self.limits[at].range);
-                    limits[at] = *number;
+                Some(index) => {
+                    self.note("limit", name, &self.limits[index].range);
+                    limits[index] = *number;
                 }
                 None if name.text == CLICKS => {
                     clicks = self.bound(*number, &self.place(&name.range));
                 }
                 None => {
                     let known = self.limits.iter().map(|limit| limit.text.as_str());
-                    let all = known.chain([
+                    let candidates = known.chain([
                         "crashes",
                         "duplicates",
                         "losses",
@@ -500,7 +500,7 @@ impl Checker {
                         STATES[0],
                         CLICKS,
                     ]);
-                    let help = suggest::remedy(&name.text, all);
+                    let help = suggest::remedy(&name.text, candidates);
                     let message = format!("unknown limit `{}`", name.text);
                     self.mistake(self.place(&name.range), message, help);
                 }

@@ -54,10 +54,10 @@ pub struct Local {
 
 impl Local {
     /// Creates a local whose role is not known.
-    pub fn of(name: &Named, holds: TypeId) -> Local {
+    pub fn of(name: &Named, type_id: TypeId) -> Local {
         Local {
             name: name.clone(),
-            holds,
+            holds: type_id,
             role: None,
         }
     }
@@ -100,36 +100,36 @@ type Checked = Option<(Expr, TypeId)>;
 
 impl Checker {
     /// Checks an expression that must have a known type.
-    pub fn typed(&mut self, wanted: Type, expr: &ExprNode, scope: &mut Scope) -> Option<Expr> {
-        let (checked, holds) = self.expression(expr, scope)?;
-        let place = self.place(&expr.range);
-        self.types.want(wanted, holds, &place);
+    pub fn typed(&mut self, expected: Type, expr: &ExprNode, scope: &mut Scope) -> Option<Expr> {
+        let (checked, actual) = self.expression(expr, scope)?;
+        let span = self.place(&expr.range);
+        self.types.want(expected, actual, &span);
         Some(checked)
     }
 
     /// Checks a value that is stored or sent, and unifies its type with `expected`.
-    pub fn same(&mut self, wanted: TypeId, expr: &ExprNode, scope: &mut Scope) -> Option<Expr> {
-        let (checked, holds) = self.expression(expr, scope)?;
-        let place = self.place(&expr.range);
+    pub fn same(&mut self, expected: TypeId, expr: &ExprNode, scope: &mut Scope) -> Option<Expr> {
+        let (checked, actual) = self.expression(expr, scope)?;
+        let span = self.place(&expr.range);
 
-        if self.types.get(holds) == Some(Type::Truth) {
+        if self.types.get(actual) == Some(Type::Truth) {
             let message = "a condition cannot be stored or sent";
             let help = "use a word instead: `phase = idle or busy`";
-            return self.mistake(place, message, help).none();
+            return self.mistake(span, message, help).none();
         }
-        self.types.same(wanted, holds, &place);
+        self.types.same(expected, actual, &span);
         Some(checked)
     }
 
     /// Checks an expression and infers its type.
     pub fn expression(&mut self, expr: &ExprNode, scope: &mut Scope) -> Checked {
-        let place = self.place(&expr.range);
+        let span = self.place(&expr.range);
         match &expr.kind {
             ExprKind::Number(number) => {
                 let number = Expr::Value(Value::Number(*number));
-                Some((number, self.types.known(Type::Number, place)))
+                Some((number, self.types.known(Type::Number, span)))
             }
-            ExprKind::None => Some((Expr::Value(Value::None), self.types.none(place))),
+            ExprKind::None => Some((Expr::Value(Value::None), self.types.none(span))),
             ExprKind::Name(name) => {
                 let name = Named {
                     text: name.clone(),
@@ -138,60 +138,60 @@ impl Checker {
                 self.name(&name, scope)
             }
 
-            ExprKind::Field(of, name) => self.field(of, name, scope),
+            ExprKind::Field(owner, name) => self.field(owner, name, scope),
 
             ExprKind::Either(condition, first, other) => {
                 let condition = self.typed(Type::Truth, condition, scope);
-                let other_place = self.place(&other.range);
+                let other_span = self.place(&other.range);
                 let first = self.expression(first, scope);
                 let other = self.expression(other, scope);
-                let ((first, wanted), (other, given)) = (first?, other?);
-                self.types.same(wanted, given, &other_place);
+                let ((first, expected), (other, actual)) = (first?, other?);
+                self.types.same(expected, actual, &other_span);
 
                 let condition = Box::new(condition?);
-                let either = Expr::Conditional(condition, Box::new(first), Box::new(other));
-                Some((either, wanted))
+                let conditional = Expr::Conditional(condition, Box::new(first), Box::new(other));
+                Some((conditional, expected))
             }
 
-            ExprKind::Item(whole, at) => self.item(whole, at, &place, scope),
+            ExprKind::Item(container, key) => self.item(container, key, &span, scope),
             ExprKind::Set(_) | ExprKind::List(_) | ExprKind::From(..) | ExprKind::Range(..) => {
-                self.several(&expr.kind, place, scope)
+                self.several(&expr.kind, span, scope)
             }
-            ExprKind::Call(name, arguments) => self.call(name, arguments, place, scope),
+            ExprKind::Call(name, arguments) => self.call(name, arguments, span, scope),
 
             ExprKind::Not(inner) => {
                 let inner = Box::new(self.typed(Type::Truth, inner, scope)?);
-                Some((Expr::Not(inner), self.types.known(Type::Truth, place)))
+                Some((Expr::Not(inner), self.types.known(Type::Truth, span)))
             }
             ExprKind::Negative(inner) => {
                 let inner = Box::new(self.typed(Type::Number, inner, scope)?);
-                Some((Expr::Negative(inner), self.types.known(Type::Number, place)))
+                Some((Expr::Negative(inner), self.types.known(Type::Number, span)))
             }
 
-            ExprKind::Binary(operator, a, b) => self.binary(*operator, a, b, place, scope),
+            ExprKind::Binary(operator, a, b) => self.binary(*operator, a, b, span, scope),
             ExprKind::Each(each, all, body) => self.each(*each, all, body, scope),
             ExprKind::AnyOf(_) => self.told(&expr.range, scope),
 
             ExprKind::UnderWay(_) => {
                 let message = "messages under way can only be counted or gone through";
                 let help = "write `count(vote under way)` or `all vote(v) from a under way: …`";
-                self.mistake(place, message, help).none()
+                self.mistake(span, message, help).none()
             }
         }
     }
 
     /// Lowers an `any of` to the value that the action has chosen, or reports that it is misplaced.
     fn told(&mut self, range: &Range<usize>, scope: &Scope) -> Checked {
-        if let Some((_, of)) = scope.choice.as_ref().filter(|(choice, _)| choice == range) {
-            return Some((Expr::Local(0), *of));
+        if let Some((_, type_id)) = scope.choice.as_ref().filter(|(choice, _)| choice == range) {
+            return Some((Expr::Local(0), *type_id));
         }
 
         let receiver = position(&scope.locals, RECEIVER);
 
         let (message, help) = match (&scope.lie, receiver) {
-            (Some((lie, of)), Some(at)) if lie == range => {
-                let [who, receiver] = [0, small(at)?].map(Expr::Local);
-                return Some((BinaryFunction::Item.of(who, receiver), *of));
+            (Some((choice_range, type_id)), Some(index)) if choice_range == range => {
+                let [assignment, receiver] = [0, small(index)?].map(Expr::Local);
+                return Some((BinaryFunction::Item.of(assignment, receiver), *type_id));
             }
 
             (Some(_), _) => (
@@ -218,21 +218,21 @@ impl Checker {
 
     /// Checks a pattern for messages in flight, which can only be counted or looped over.
     fn under_way(&mut self, message: &MessageNode, range: &Range<usize>, scope: &Scope) -> Checked {
-        let place = self.place(range);
+        let span = self.place(range);
         if !scope.is_claim {
             let help = "a rule only sees its own actor and the message that arrives";
             let message = "only claims can ask what is under way";
-            return self.mistake(place, message, help).none();
+            return self.mistake(span, message, help).none();
         }
 
         let MessageNode { name, carries, .. } = message;
-        let Some(at) = position(&self.messages, &name.text) else {
-            let all = texts(&self.messages);
-            return self.unknown("message", name, all).none();
+        let Some(index) = position(&self.messages, &name.text) else {
+            let candidates = texts(&self.messages);
+            return self.unknown("message", name, candidates).none();
         };
         self.asks_of_messages = true;
 
-        let count = self.messages[at].carries.len();
+        let count = self.messages[index].carries.len();
 
         if let Some(names) = carries.as_ref().filter(|names| names.len() != count) {
             let name = &name.text;
@@ -240,40 +240,44 @@ impl Checker {
             let message = format!("`{name}` carries {count}, not {}", names.len());
 
             let help = format!("name all of them, or none: `{name} under way`");
-            let first = &self.messages[at].name.range;
+            let first = &self.messages[index].name.range;
             let conflict = self.conflict(range, message, first, "this one", help);
             return conflict.none();
         }
 
         let messages = Expr::UnderWay(self.message(name, count)?);
-        Some((messages, self.types.known(Type::Number, place)))
+        Some((messages, self.types.known(Type::Number, span)))
     }
 
     /// Binds the names of a pattern to the parts of the message that will be the next local.
     fn name_parts(
         &mut self,
         message: &MessageNode,
-        at: MessageId,
+        message_id: MessageId,
         scope: &mut Scope,
     ) -> Option<()> {
-        let whole = Box::new(Expr::Local(small(scope.locals.len())?));
-        let mut add = |nth: usize, name: &Named, holds| {
+        let message_local = Box::new(Expr::Local(small(scope.locals.len())?));
+        let mut add = |index: usize, name: &Named, type_id| {
             let name = name.clone();
-            let value = Expr::Carried(whole.clone(), at, small(nth)?);
-            scope.carried.push(Part { name, value, holds });
+            let value = Expr::Carried(message_local.clone(), message_id, small(index)?);
+            scope.carried.push(Part {
+                name,
+                value,
+                holds: type_id,
+            });
             Some(())
         };
 
-        let types = self.messages[at].carries.clone();
+        let types = self.messages[message_id].carries.clone();
         let count = types.len();
-        for (nth, (name, holds)) in message.carries.iter().flatten().zip(types).enumerate() {
-            add(nth, name, holds)?;
+        for (index, (name, type_id)) in message.carries.iter().flatten().zip(types).enumerate() {
+            add(index, name, type_id)?;
         }
 
-        for (nth, name) in [&message.from, &message.to].into_iter().enumerate() {
+        for (index, name) in [&message.from, &message.to].into_iter().enumerate() {
             if let Some(name) = name {
-                let place = self.place(&name.range);
-                add(count + nth, name, self.types.known(Type::Actor, place))?;
+                let span = self.place(&name.range);
+                add(count + index, name, self.types.known(Type::Actor, span))?;
             }
         }
 
@@ -281,7 +285,7 @@ impl Checker {
     }
 
     /// Checks a set or list literal, a suffix of a list, or a range.
-    fn several(&mut self, kind: &ExprKind, place: Place, scope: &mut Scope) -> Checked {
+    fn several(&mut self, kind: &ExprKind, span: Place, scope: &mut Scope) -> Checked {
         match kind {
             ExprKind::Set(members) => {
                 let mut set = Expr::Value(Value::Set(0));
@@ -290,34 +294,34 @@ impl Checker {
                     let member = self.typed(Type::Actor, member, scope)?;
                     set = BinaryFunction::With.of(set, member);
                 }
-                Some((set, self.types.known(Type::Set, place)))
+                Some((set, self.types.known(Type::Set, span)))
             }
 
             ExprKind::List(values) => {
-                let of = self.types.unknown();
+                let element_type = self.types.unknown();
                 let mut list = Expr::Value(Value::List(Vec::new()));
                 for value in values {
-                    let value = self.same(of, value, scope)?;
+                    let value = self.same(element_type, value, scope)?;
                     list = BinaryFunction::Append.of(list, value);
                 }
-                Some((list, self.types.list(of, &place)))
+                Some((list, self.types.list(element_type, &span)))
             }
 
-            ExprKind::From(list, at) => {
-                let of = self.types.unknown();
-                let wanted = self.types.list(of, &place);
-                let list = self.same(wanted, list, scope);
-                let at = self.typed(Type::Number, at, scope);
-                let rest = BinaryFunction::From.of(list?, at?);
-                Some((rest, wanted))
+            ExprKind::From(list, index) => {
+                let element_type = self.types.unknown();
+                let list_type = self.types.list(element_type, &span);
+                let list = self.same(list_type, list, scope);
+                let index = self.typed(Type::Number, index, scope);
+                let rest = BinaryFunction::From.of(list?, index?);
+                Some((rest, list_type))
             }
 
-            ExprKind::Range(least, most) => {
-                let least = self.typed(Type::Number, least, scope);
-                let most = self.typed(Type::Number, most, scope);
-                let range = BinaryFunction::Range.of(least?, most?);
-                let number = self.types.known(Type::Number, place.clone());
-                Some((range, self.types.list(number, &place)))
+            ExprKind::Range(low, high) => {
+                let low = self.typed(Type::Number, low, scope);
+                let high = self.typed(Type::Number, high, scope);
+                let range = BinaryFunction::Range.of(low?, high?);
+                let number = self.types.known(Type::Number, span.clone());
+                Some((range, self.types.list(number, &span)))
             }
             _ => unreachable!("all else is one value"),
         }
@@ -325,51 +329,54 @@ impl Checker {
 
     /// Resolves a name. Inner scopes come first: locals, registers, roles, limits, words.
     fn name(&mut self, name: &Named, scope: &Scope) -> Checked {
-        let place = self.place(&name.range);
+        let span = self.place(&name.range);
 
-        if let Some(at) = position(&scope.locals, &name.text) {
-            let local = &scope.locals[at];
+        if let Some(index) = position(&scope.locals, &name.text) {
+            let local = &scope.locals[index];
             self.note("name", name, &local.name.range);
-            return Some((Expr::Local(small(at)?), local.holds));
+            return Some((Expr::Local(small(index)?), local.holds));
         }
 
-        if let Some(at) = position(&scope.carried, &name.text) {
-            let part = &scope.carried[at];
+        if let Some(index) = position(&scope.carried, &name.text) {
+            let part = &scope.carried[index];
             self.note("name", name, &part.name.range);
             return Some((part.value.clone(), part.holds));
         }
 
         if name.text == "self" && !scope.is_claim {
-            return Some((Expr::Me, self.types.known(Type::Actor, place)));
+            return Some((Expr::Me, self.types.known(Type::Actor, span)));
         }
 
         if let (Some(role), "others") = (scope.role, name.text.as_str()) {
             let others = BinaryFunction::Except.of(Expr::Everyone(role), Expr::Me);
-            return Some((others, self.types.known(Type::Set, place)));
+            return Some((others, self.types.known(Type::Set, span)));
         }
 
         if let Some(role) = scope.role {
             let registers = &self.roles[role].1;
-            if let Some(at) = position(registers, &name.text) {
-                self.note("register", name, &registers[at].name.range);
-                return Some((Expr::Register(RegisterId(small(at)?)), registers[at].holds));
+            if let Some(index) = position(registers, &name.text) {
+                self.note("register", name, &registers[index].name.range);
+                return Some((
+                    Expr::Register(RegisterId(small(index)?)),
+                    registers[index].holds,
+                ));
             }
         }
 
         if let Some(role) = self.plural(name) {
-            return Some((Expr::Everyone(role), self.types.known(Type::Set, place)));
+            return Some((Expr::Everyone(role), self.types.known(Type::Set, span)));
         }
 
-        if let Some(at) = position(&self.limits, &name.text) {
-            self.note("limit", name, &self.limits[at].range);
-            let limit = Expr::Limit(small(at)?);
-            return Some((limit, self.types.known(Type::Number, place)));
+        if let Some(index) = position(&self.limits, &name.text) {
+            self.note("limit", name, &self.limits[index].range);
+            let limit = Expr::Limit(small(index)?);
+            return Some((limit, self.types.known(Type::Number, span)));
         }
 
-        if let Some(at) = position(&self.words, &name.text) {
+        if let Some(index) = position(&self.words, &name.text) {
             self.note("word", name, &name.range);
-            let word = Expr::Value(Value::Word(small(at)?));
-            return Some((word, self.types.known(Type::Word, place)));
+            let word = Expr::Value(Value::Word(small(index)?));
+            return Some((word, self.types.known(Type::Word, span)));
         }
 
         if self.is_unmet(name, scope) {
@@ -380,51 +387,51 @@ impl Checker {
             let help = "name both actors instead: `all a, b in servers: a = b or …`";
             let message = "`others` only works in rules, because a claim does not belong to an \
                            actor";
-            return self.mistake(place, message, help).none();
+            return self.mistake(span, message, help).none();
         }
 
-        let mut all = match scope.role {
+        let mut candidates = match scope.role {
             Some(role) => copies(&self.roles[role].1),
             None => Vec::new(),
         };
-        all.extend(copies(&scope.locals));
-        all.extend(copies(&self.limits));
-        all.extend(copies(&self.words));
-        all.extend(self.plurals.iter().cloned());
+        candidates.extend(copies(&scope.locals));
+        candidates.extend(copies(&self.limits));
+        candidates.extend(copies(&self.words));
+        candidates.extend(self.plurals.iter().cloned());
 
-        self.unknown_value(name, &all, scope.role).none()
+        self.unknown_value(name, &candidates, scope.role).none()
     }
 
     /// Checks a field of a record, or a register of another actor: `a.request`.
-    fn field(&mut self, of: &ExprNode, field: &Named, scope: &mut Scope) -> Checked {
-        if let ExprKind::Name(name) = &of.kind
+    fn field(&mut self, owner: &ExprNode, field: &Named, scope: &mut Scope) -> Checked {
+        if let ExprKind::Name(name) = &owner.kind
             && !self.is_value(name, scope)
         {
             let named = Named {
                 text: name.clone(),
-                range: of.range.clone(),
+                range: owner.range.clone(),
             };
 
             if !self.is_unmet(&named, scope) {
-                self.not_seen(name, of, scope);
+                self.not_seen(name, owner, scope);
             }
             return None;
         }
 
-        let (record, holds) = self.expression(of, scope)?;
+        let (record, type_id) = self.expression(owner, scope)?;
 
-        let has_it = |it: &KnownRecord| position(&it.fields, &field.text).is_some();
+        let has_field = |it: &KnownRecord| position(&it.fields, &field.text).is_some();
 
-        let which = match self.types.get(holds) {
-            Some(Type::Record(which)) => which,
+        let record_index = match self.types.get(type_id) {
+            Some(Type::Record(record_index)) => record_index,
             // The type may still become known in the first pass. In the second, a field that only
             // one record has decides it.
             None if !self.may_guess => return Some((record, self.types.unknown())),
-            None if self.records.iter().filter(|it| has_it(it)).count() == 1 => {
-                let which = self.records.iter().position(has_it).and_then(small)?;
-                let place = self.place(&of.range);
-                self.types.want(Type::Record(which), holds, &place);
-                which
+            None if self.records.iter().filter(|it| has_field(it)).count() == 1 => {
+                let record_index = self.records.iter().position(has_field).and_then(small)?;
+                let span = self.place(&owner.range);
+                self.types.want(Type::Record(record_index), type_id, &span);
+                record_index
             }
 
             Some(Type::Actor) if scope.is_claim || scope.can_look => {
@@ -436,8 +443,8 @@ impl Checker {
             }
 
             Some(Type::Actor) => {
-                let name = &self.source.text[of.range.clone()];
-                return self.not_seen(name, of, scope).none();
+                let name = &self.source.text[owner.range.clone()];
+                return self.not_seen(name, owner, scope).none();
             }
 
             other => {
@@ -452,16 +459,16 @@ impl Checker {
             }
         };
 
-        let known = &self.records[usize::from(which)];
-        let Some(at) = position(&known.fields, &field.text) else {
+        let known = &self.records[usize::from(record_index)];
+        let Some(index) = position(&known.fields, &field.text) else {
             let what = format!("field of `{}`", known.name.text);
             return self.unknown(&what, field, texts(&known.fields)).none();
         };
-        let (declared, holds) = &known.fields[at];
+        let (declared, type_id) = &known.fields[index];
 
         self.note("field", field, &declared.range);
-        let value = Expr::Field(Box::new(record), which, small(at)?);
-        Some((value, *holds))
+        let value = Expr::Field(Box::new(record), record_index, small(index)?);
+        Some((value, *type_id))
     }
 
     /// Returns the role of an actor whose register is read. If the syntax does not determine it, as
@@ -471,14 +478,14 @@ impl Checker {
             return Some(role);
         }
 
-        let having: Vec<usize> = (0..self.roles.len())
-            .filter(|at| position(&self.roles[*at].1, &register.text).is_some())
+        let candidates: Vec<usize> = (0..self.roles.len())
+            .filter(|index| position(&self.roles[*index].1, &register.text).is_some())
             .collect();
-        if let [role] = having[..] {
+        if let [role] = candidates[..] {
             return small(role).map(RoleId);
         }
 
-        let Some(first) = having.first() else {
+        let Some(first) = candidates.first() else {
             let all = self
                 .roles
                 .iter()
@@ -495,14 +502,14 @@ impl Checker {
             register.text
         );
 
-        let place = self.place(&register.range);
-        self.mistake(place, message, help).none()
+        let span = self.place(&register.range);
+        self.mistake(span, message, help).none()
     }
 
     /// Reports a name in the sentence of a claim that may have no witness. Returns whether it did.
     fn is_unmet(&self, name: &Named, scope: &Scope) -> bool {
-        let is_unmet = scope.unmet.contains(&name.text);
-        if is_unmet {
+        let is_unwitnessed = scope.unmet.contains(&name.text);
+        if is_unwitnessed {
             let message = format!("`{}` may not exist when this sentence is shown", name.text);
             let help = "a sentence can name who breaks an invariant (`all a in …`) or reaches a \
                         goal (`some a in …`): move that part of the claim to its beginning or its \
@@ -510,7 +517,7 @@ impl Checker {
             self.mistake(self.place(&name.range), message, help);
         }
 
-        is_unmet
+        is_unwitnessed
     }
 
     /// Returns whether a name is a local, a binding of a pattern or a register.
@@ -522,75 +529,75 @@ impl Checker {
     }
 
     /// Reports that the registers of an actor cannot be read.
-    fn not_seen(&self, name: &str, of: &ExprNode, scope: &Scope) -> Unreadable {
-        let all = &self.plurals[0];
+    fn not_seen(&self, name: &str, actor: &ExprNode, scope: &Scope) -> Unreadable {
+        let plural = &self.plurals[0];
         let (message, help) = if scope.is_claim {
             (
                 format!("nobody here is called `{name}`"),
-                format!("name the actor first: `all {name} in {all}: {name}.register = …`"),
+                format!("name the actor first: `all {name} in {plural}: {name}.register = …`"),
             )
         } else {
             (
                 "a rule only sees its own actor and the message".to_string(),
                 format!(
-                    "claims can read the registers of others, `all a in {all}: a.register = …`, \
+                    "claims can read the registers of others, `all a in {plural}: a.register = …`, \
                      and so can an action `by hand` or `after` some time"
                 ),
             )
         };
 
-        self.mistake(self.place(&of.range), message, help)
+        self.mistake(self.place(&actor.range), message, help)
     }
 
     /// Checks `log[2]` or `next[f]`.
     fn item(
         &mut self,
-        whole: &ExprNode,
-        at: &ExprNode,
-        place: &Place,
+        container: &ExprNode,
+        index: &ExprNode,
+        span: &Place,
         scope: &mut Scope,
     ) -> Checked {
-        let at_place = self.place(&at.range);
-        let whole = self.expression(whole, scope);
-        let at = self.expression(at, scope);
-        let ((whole, holds), (at, key)) = (whole?, at?);
+        let index_span = self.place(&index.range);
+        let container = self.expression(container, scope);
+        let index = self.expression(index, scope);
+        let ((container, container_type), (index, key_type)) = (container?, index?);
 
-        let of = self.place_of(holds, key, place, &at_place)?;
-        Some((BinaryFunction::Item.of(whole, at), of))
+        let entry_type = self.place_of(container_type, key_type, span, &index_span)?;
+        Some((BinaryFunction::Item.of(container, index), entry_type))
     }
 
     /// Returns the type of an entry of a list or a table, and checks the type of its key.
     pub fn place_of(
         &mut self,
-        whole: TypeId,
+        container: TypeId,
         key: TypeId,
-        place: &Place,
-        at: &Place,
+        span: &Place,
+        key_span: &Place,
     ) -> Option<TypeId> {
-        let of = match (self.types.get(whole), self.types.get(key)) {
-            (Some(Type::Table(_, of)), _) => {
-                self.types.want(Type::Actor, key, at);
-                return Some(of);
+        let entry_type = match (self.types.get(container), self.types.get(key)) {
+            (Some(Type::Table(_, entry_type)), _) => {
+                self.types.want(Type::Actor, key, key_span);
+                return Some(entry_type);
             }
             (None, _) if !self.may_guess => return Some(self.types.unknown()),
 
             (None, Some(Type::Actor)) => {
                 let message = "the type of this table is unknown";
                 let help = "a table is a register, `next[server] = 1`, or what is sent of one";
-                return self.mistake(place.clone(), message, help).none();
+                return self.mistake(span.clone(), message, help).none();
             }
 
-            (Some(Type::List(of)), _) => of,
+            (Some(Type::List(entry_type)), _) => entry_type,
             _ => {
-                let of = self.types.unknown();
-                let list = self.types.list(of, place);
-                self.types.same(list, whole, place);
-                of
+                let entry_type = self.types.unknown();
+                let list = self.types.list(entry_type, span);
+                self.types.same(list, container, span);
+                entry_type
             }
         };
 
-        self.types.want(Type::Number, key, at);
-        Some(of)
+        self.types.want(Type::Number, key, key_span);
+        Some(entry_type)
     }
 
     /// Checks `name(…)`: a record, an actor of a role, or a built-in function, in this order.
@@ -598,20 +605,20 @@ impl Checker {
         &mut self,
         name: &Named,
         arguments: &[ExprNode],
-        place: Place,
+        span: Place,
         scope: &mut Scope,
     ) -> Checked {
-        if let Some(which) = position(&self.records, &name.text) {
-            self.note("record", name, &self.records[which].name.range);
-            return self.made(which, arguments, place, scope);
+        if let Some(index) = position(&self.records, &name.text) {
+            self.note("record", name, &self.records[index].name.range);
+            return self.made(index, arguments, span, scope);
         }
 
         if let Some(role) = position(&self.roles, &name.text) {
-            self.check_arity(&name.text, 1, arguments.len(), &place)?;
+            self.check_arity(&name.text, 1, arguments.len(), &span)?;
             let role = RoleId(small(role)?);
             self.note("role", name, &self.roles[role].0.range);
             let number = self.typed(Type::Number, &arguments[0], scope)?;
-            let actor = self.types.known(Type::Actor, place);
+            let actor = self.types.known(Type::Actor, span);
             return Some((Expr::Actor(role, Box::new(number)), actor));
         }
 
@@ -629,11 +636,11 @@ impl Checker {
             let help = "an actor cannot see that another one has crashed; it can only stop \
                         waiting: `action name after 500 to 700`";
             let message = format!("only claims can use `{}`", builtin.name);
-            return self.mistake(place, message, help).none();
+            return self.mistake(span, message, help).none();
         }
 
-        self.check_arity(builtin.name, builtin.arity(), arguments.len(), &place)?;
-        self.check_builtin_call(builtin.signature, arguments, place, scope)
+        self.check_arity(builtin.name, builtin.arity(), arguments.len(), &span)?;
+        self.check_builtin_call(builtin.signature, arguments, span, scope)
     }
 
     /// Reports a call with the wrong number of arguments, and then returns `None`.
@@ -651,31 +658,31 @@ impl Checker {
     /// Checks a record constructor: `entry(1, v)`.
     fn made(
         &mut self,
-        which: usize,
+        record_index: usize,
         arguments: &[ExprNode],
-        place: Place,
+        span: Place,
         scope: &mut Scope,
     ) -> Checked {
-        let KnownRecord { name, fields } = self.records[which].clone();
+        let KnownRecord { name, fields } = self.records[record_index].clone();
         if fields.len() != arguments.len() {
             let name = &name.text;
-            let has = counted(fields.len(), "field");
-            let message = format!("`{name}` has {has} but gets {}", arguments.len());
+            let field_count = counted(fields.len(), "field");
+            let message = format!("`{name}` has {field_count} but gets {}", arguments.len());
             let help = format!("write `{name}({})`", copies(&fields).join(", "));
-            return self.mistake(place, message, help).none();
+            return self.mistake(span, message, help).none();
         }
 
         let mut values = Vec::new();
-        for (argument, (_, of)) in arguments.iter().zip(&fields) {
-            let value = self.same(*of, argument, scope);
-            let place = self.place(&argument.range);
-            self.types.holds(Holder::Record, *of, place);
+        for (argument, (_, field_type)) in arguments.iter().zip(&fields) {
+            let value = self.same(*field_type, argument, scope);
+            let span = self.place(&argument.range);
+            self.types.holds(Holder::Record, *field_type, span);
             values.extend(value);
         }
 
-        let which = small(which)?;
-        let record = self.types.known(Type::Record(which), place);
-        (values.len() == fields.len()).then_some((Expr::Record(which, values), record))
+        let record_index = small(record_index)?;
+        let record = self.types.known(Type::Record(record_index), span);
+        (values.len() == fields.len()).then_some((Expr::Record(record_index, values), record))
     }
 
     /// Type checks and lowers a call of a built-in function with the right number of arguments.
@@ -722,15 +729,15 @@ impl Checker {
     }
 
     /// Checks `count(votes)`, which also counts messages in flight.
-    fn count_of(&mut self, all: &ExprNode, place: Place, scope: &mut Scope) -> Checked {
-        if let ExprKind::UnderWay(message) = &all.kind {
-            let (all, number) = self.under_way(message, &all.range, scope)?;
-            return Some((Function::Count.of(all), number));
+    fn count_of(&mut self, argument: &ExprNode, span: Place, scope: &mut Scope) -> Checked {
+        if let ExprKind::UnderWay(message) = &argument.kind {
+            let (argument, number) = self.under_way(message, &argument.range, scope)?;
+            return Some((Function::Count.of(argument), number));
         }
 
-        let (counted, holds) = self.expression(all, scope)?;
-        self.types.counts(holds, self.place(&all.range));
-        let number = self.types.known(Type::Number, place);
+        let (counted, type_id) = self.expression(argument, scope)?;
+        self.types.counts(type_id, self.place(&argument.range));
+        let number = self.types.known(Type::Number, span);
         Some((Function::Count.of(counted), number))
     }
 
@@ -740,26 +747,26 @@ impl Checker {
         function: Function,
         each: Each,
         argument: &ExprNode,
-        place: Place,
+        span: Place,
         scope: &mut Scope,
     ) -> Checked {
-        let (whole, holds) = self.expression(argument, scope)?;
+        let (collection, type_id) = self.expression(argument, scope)?;
 
-        if self.types.get(holds) == Some(Type::Set) {
+        if self.types.get(type_id) == Some(Type::Set) {
             // This lowers to `first(a in set by 0)`: all keys tie, so the order of the actors
             // decides.
-            let at = small(scope.locals.len())?;
-            let all_alike = Box::new(Expr::Value(Value::Number(0)));
+            let local = small(scope.locals.len())?;
+            let constant_key = Box::new(Expr::Value(Value::Number(0)));
             let names = vec!["a".to_string()];
-            let one = Expr::Each(each, at, names, Box::new(whole), all_alike);
-            return Some((one, self.types.known(Type::Actor, place)));
+            let selected = Expr::Each(each, local, names, Box::new(collection), constant_key);
+            return Some((selected, self.types.known(Type::Actor, span)));
         }
 
-        let of = self.types.unknown();
-        let list = self.types.list(of, &place);
+        let element_type = self.types.unknown();
+        let list = self.types.list(element_type, &span);
         let argument = self.place(&argument.range);
-        self.types.same(list, holds, &argument);
-        Some((function.of(whole), of))
+        self.types.same(list, type_id, &argument);
+        Some((function.of(collection), element_type))
     }
 
     fn binary(
@@ -767,42 +774,42 @@ impl Checker {
         operator: Operator,
         a: &ExprNode,
         b: &ExprNode,
-        place: Place,
+        span: Place,
         scope: &mut Scope,
     ) -> Checked {
         use Operator::{And, Divided, Equal, In, Minus, Or, Plus, Remainder, Times, Unequal};
 
         let (a, b) = match operator {
-            In | Plus | Minus => return self.of_several(operator, a, b, place, scope),
+            In | Plus | Minus => return self.of_several(operator, a, b, span, scope),
 
             Equal | Unequal => {
                 let left = self.expression(a, scope);
                 let right = self.expression(b, scope);
-                let ((left, wanted), (right, given)) = (left?, right?);
-                let right_place = self.place(&b.range);
-                self.types.same(wanted, given, &right_place);
+                let ((left, expected), (right, actual)) = (left?, right?);
+                let right_span = self.place(&b.range);
+                self.types.same(expected, actual, &right_span);
                 (left, right)
             }
 
             _ => {
-                let takes = match operator {
+                let operand_type = match operator {
                     And | Or => Type::Truth,
                     _ => Type::Number,
                 };
 
-                let left = self.typed(takes, a, scope);
-                let right = self.typed(takes, b, scope);
+                let left = self.typed(operand_type, a, scope);
+                let right = self.typed(operand_type, b, scope);
                 (left?, right?)
             }
         };
 
-        let gives = match operator {
+        let result_type = match operator {
             Times | Divided | Remainder => Type::Number,
             _ => Type::Truth,
         };
 
         let checked = Expr::Binary(operator, Box::new(a), Box::new(b));
-        Some((checked, self.types.known(gives, place)))
+        Some((checked, self.types.known(result_type, span)))
     }
 
     /// Checks the operators that are overloaded for sets, lists and numbers: `a in acceptors`,
@@ -812,75 +819,75 @@ impl Checker {
         operator: Operator,
         a: &ExprNode,
         b: &ExprNode,
-        place: Place,
+        span: Place,
         scope: &mut Scope,
     ) -> Checked {
-        let left_place = self.place(&a.range);
-        let right_place = self.place(&b.range);
+        let left_span = self.place(&a.range);
+        let right_span = self.place(&b.range);
         let left = self.expression(a, scope);
         let right = self.expression(b, scope);
-        let ((left, of_left), (right, of_right)) = (left?, right?);
+        let ((left, left_type), (right, right_type)) = (left?, right?);
 
         use BinaryFunction::{Except, IsIn, Join, Minus, Union, With};
 
         let is_sum = operator == Operator::Plus;
-        let known = (self.types.get(of_left), self.types.get(of_right));
+        let known = (self.types.get(left_type), self.types.get(right_type));
 
-        let (function, gives) = match (operator, known) {
-            (Operator::In, (_, Some(Type::List(of)))) => {
-                self.types.same(of, of_left, &left_place);
-                (IsIn, self.types.known(Type::Truth, place))
+        let (function, result_type) = match (operator, known) {
+            (Operator::In, (_, Some(Type::List(element_type)))) => {
+                self.types.same(element_type, left_type, &left_span);
+                (IsIn, self.types.known(Type::Truth, span))
             }
             // The first pass must not constrain types that it does not know yet. Its expressions
             // are thrown away, so any function will do.
             (Operator::In, (_, None)) if !self.may_guess => {
-                (IsIn, self.types.known(Type::Truth, place))
+                (IsIn, self.types.known(Type::Truth, span))
             }
             (_, (None, None)) if !self.may_guess => (Join, self.types.unknown()),
 
             (Operator::Plus, (Some(Type::List(_)), _) | (_, Some(Type::List(_)))) => {
-                self.types.same(of_left, of_right, &right_place);
-                (Join, of_left)
+                self.types.same(left_type, right_type, &right_span);
+                (Join, left_type)
             }
 
             (Operator::Plus | Operator::Minus, (_, Some(Type::Set))) => {
-                self.types.want(Type::Set, of_left, &left_place);
-                (if is_sum { Union } else { Minus }, of_left)
+                self.types.want(Type::Set, left_type, &left_span);
+                (if is_sum { Union } else { Minus }, left_type)
             }
             (Operator::Plus | Operator::Minus, (Some(Type::Set), _)) => {
-                self.types.want(Type::Actor, of_right, &right_place);
-                (if is_sum { With } else { Except }, of_left)
+                self.types.want(Type::Actor, right_type, &right_span);
+                (if is_sum { With } else { Except }, left_type)
             }
 
             _ => {
-                let (first, second, gives) = match operator {
+                let (first, second, result_type) = match operator {
                     Operator::In => (Type::Actor, Type::Set, Type::Truth),
                     _ => (Type::Number, Type::Number, Type::Number),
                 };
 
-                self.types.want(first, of_left, &left_place);
-                self.types.want(second, of_right, &right_place);
+                self.types.want(first, left_type, &left_span);
+                self.types.want(second, right_type, &right_span);
                 let checked = Expr::Binary(operator, Box::new(left), Box::new(right));
-                return Some((checked, self.types.known(gives, place)));
+                return Some((checked, self.types.known(result_type, span)));
             }
         };
 
-        Some((function.of(left, right), gives))
+        Some((function.of(left, right), result_type))
     }
 
     /// Checks a quantifier, count or sum over one or several sets or lists.
     fn each(
         &mut self,
         each: Each,
-        all: &[(Vec<Named>, ExprNode)],
+        bindings: &[(Vec<Named>, ExprNode)],
         body: &ExprNode,
         scope: &mut Scope,
     ) -> Checked {
-        let [(names, domain), rest @ ..] = all else {
+        let [(names, domain), rest @ ..] = bindings else {
             unreachable!("the parser reads one at least")
         };
 
-        let place = self.place(&domain.range);
+        let span = self.place(&domain.range);
         let first = scope.locals.len();
         let carried = scope.carried.len();
         let depth = scope.depth;
@@ -890,8 +897,8 @@ impl Checker {
 
         let (each, inner) = if rest.is_empty() {
             let is_number = matches!(each, Each::Sum | Each::First | Each::Last);
-            let wanted = if is_number { Type::Number } else { Type::Truth };
-            (each, self.typed(wanted, body, scope))
+            let body_type = if is_number { Type::Number } else { Type::Truth };
+            (each, self.typed(body_type, body, scope))
         } else if each == Each::Filter {
             let message = "a set of the members of several";
             let help = "take one set here, and ask for the rest behind the colon: `some …`";
@@ -907,16 +914,16 @@ impl Checker {
         scope.carried.truncate(carried);
         scope.depth = depth;
 
-        let gives = match each {
-            Each::Count | Each::Sum => self.types.known(Type::Number, place),
-            Each::All | Each::Some => self.types.known(Type::Truth, place),
-            Each::Filter => self.types.known(Type::Set, place),
+        let result_type = match each {
+            Each::Count | Each::Sum => self.types.known(Type::Number, span),
+            Each::All | Each::Some => self.types.known(Type::Truth, span),
+            Each::Filter => self.types.known(Type::Set, span),
             Each::First | Each::Last => member,
         };
 
         let body = Box::new(inner?);
         let each = Expr::Each(each, small(first)?, names, Box::new(domain), body);
-        Some((each, gives))
+        Some((each, result_type))
     }
 
     /// Adds loop variables for the members of a set or a list to the scope, and returns that set or
@@ -927,7 +934,11 @@ impl Checker {
         domain: &ExprNode,
         scope: &mut Scope,
     ) -> Option<Expr> {
-        let Domain { all, holds, role } = self.domain(domain, scope)?;
+        let Domain {
+            all,
+            holds: member_type,
+            role,
+        } = self.domain(domain, scope)?;
 
         let mut names = names.to_vec();
         if matches!(domain.kind, ExprKind::UnderWay(_)) {
@@ -951,7 +962,11 @@ impl Checker {
             self.mistake(self.place(&name.range), message, help);
         }
 
-        let locals = names.into_iter().map(|name| Local { name, holds, role });
+        let locals = names.into_iter().map(|name| Local {
+            name,
+            holds: member_type,
+            role,
+        });
         scope.locals.extend(locals);
         self.shadows(scope);
         Some(all)
@@ -959,7 +974,7 @@ impl Checker {
 
     /// Checks the set or list of a loop.
     fn domain(&mut self, domain: &ExprNode, scope: &mut Scope) -> Option<Domain> {
-        let place = self.place(&domain.range);
+        let span = self.place(&domain.range);
         match &domain.kind {
             ExprKind::Name(name) if !self.is_value(name, scope) && name != "others" => {
                 let name = Named {
@@ -969,33 +984,41 @@ impl Checker {
                 let role = self.role_of_all(&name)?;
                 Some(Domain {
                     all: Expr::Everyone(role),
-                    holds: self.types.known(Type::Actor, place),
+                    holds: self.types.known(Type::Actor, span),
                     role: Some(role),
                 })
             }
 
             ExprKind::UnderWay(message) => {
-                let (all, holds) = self.under_way(message, &domain.range, scope)?;
-                if let Expr::UnderWay(at) = all {
-                    self.name_parts(message, at, scope)?;
+                let (all, member_type) = self.under_way(message, &domain.range, scope)?;
+                if let Expr::UnderWay(message_id) = all {
+                    self.name_parts(message, message_id, scope)?;
                 }
                 let role = None;
-                Some(Domain { all, holds, role })
+                Some(Domain {
+                    all,
+                    holds: member_type,
+                    role,
+                })
             }
 
             _ => {
-                let (all, of) = self.expression(domain, scope)?;
-                let holds = match self.types.get(of) {
-                    Some(Type::List(of)) => of,
+                let (all, type_id) = self.expression(domain, scope)?;
+                let member_type = match self.types.get(type_id) {
+                    Some(Type::List(type_id)) => type_id,
                     None if !self.may_guess => self.types.unknown(),
                     _ => {
-                        self.types.want(Type::Set, of, &place);
-                        self.types.known(Type::Actor, place)
+                        self.types.want(Type::Set, type_id, &span);
+                        self.types.known(Type::Actor, span)
                     }
                 };
 
                 let role = all.role_of_members();
-                Some(Domain { all, holds, role })
+                Some(Domain {
+                    all,
+                    holds: member_type,
+                    role,
+                })
             }
         }
     }
@@ -1042,10 +1065,10 @@ fn instantiate_type(declared: ValueType, element: TypeId) -> Type {
 fn role_of(actor: &Expr, scope: &Scope) -> Option<RoleId> {
     match actor {
         Expr::Me => scope.role,
-        Expr::Local(at) => scope.locals[usize::from(*at)].role,
+        Expr::Local(index) => scope.locals[usize::from(*index)].role,
         Expr::Actor(role, _) => Some(*role),
         Expr::Function(Function::Next | Function::Previous, inner) => role_of(inner, scope),
-        Expr::Each(Each::First | Each::Last, _, _, all, _) => all.role_of_members(),
+        Expr::Each(Each::First | Each::Last, _, _, collection, _) => collection.role_of_members(),
         _ => None,
     }
 }

@@ -18,28 +18,28 @@ struct Sending {
 }
 
 /// Runs all of these checks.
-pub fn look(program: &Program, names: &Checker) {
+pub fn look(program: &Program, analyzer: &Checker) {
     let sendings = sendings(program);
 
     // If a message was probably sent under a wrong name, only that is reported, and not that the
     // right name is never sent.
-    let mut meant = Vec::new();
+    let mut misspelled = Vec::new();
     for sending in &sendings {
-        meant.extend(unhandled(program, sending, &sendings, names));
+        misspelled.extend(unhandled(program, sending, &sendings, analyzer));
     }
 
     for role in &program.roles {
-        for (nth, rule) in role.rules.iter().enumerate() {
-            unsent(program, rule, &sendings, &meant, names);
-            unreachable(program, &role.rules[..nth], rule, names);
-            restless(program, rule, names);
+        for (index, rule) in role.rules.iter().enumerate() {
+            unsent(program, rule, &sendings, &misspelled, analyzer);
+            unreachable(program, &role.rules[..index], rule, analyzer);
+            restless(program, rule, analyzer);
         }
     }
-    idle_words(program, names);
+    idle_words(program, analyzer);
 }
 
 fn sendings(program: &Program) -> Vec<Sending> {
-    let mut all = Vec::new();
+    let mut sites = Vec::new();
 
     for rule in program.rules() {
         visit::statements(&rule.body, &mut |statement| {
@@ -48,40 +48,40 @@ fn sendings(program: &Program) -> Vec<Sending> {
                     Expr::Everyone(role) | Expr::Actor(role, _) => Some(*role),
                     _ => None,
                 };
-                let place = program.source.place(statement.range.clone());
+                let span = program.source.place(statement.range.clone());
 
-                all.push(Sending {
+                sites.push(Sending {
                     message: *message,
                     to,
-                    place,
+                    place: span,
                 });
             }
         });
     }
-    all
+    sites
 }
 
 /// Reports a message that its receivers do not handle. Returns the message that was probably meant.
 fn unhandled(
     program: &Program,
-    sending: &Sending,
+    site: &Sending,
     sendings: &[Sending],
-    names: &Checker,
+    analyzer: &Checker,
 ) -> Option<MessageId> {
-    let name = &program.messages[sending.message];
-    let handlers = handlers(program, sending.message);
+    let name = &program.messages[site.message];
+    let handlers = handlers(program, site.message);
     let Some(handler) = handlers.first() else {
-        return unknown(program, sending, sendings, names);
+        return unknown(program, site, sendings, analyzer);
     };
 
-    let to = sending.to.map(|to| usize::from(to.0));
+    let to = site.to.map(|to| usize::from(to.0));
 
     if let Some(to) = to.filter(|to| !handlers.contains(to)) {
         let to = &program.roles[to].plural;
         let handler = &program.roles[*handler].plural;
         let message = format!("`{name}` is sent to {to}, which do not handle it");
         let help = format!("{handler} do; send it to them, or add `on {name}(…)` to both roles");
-        names.mistake(sending.place.clone(), message, help);
+        analyzer.mistake(site.place.clone(), message, help);
     }
 
     None
@@ -90,27 +90,27 @@ fn unhandled(
 /// Reports a message that nobody handles. Returns the message that was probably meant.
 fn unknown(
     program: &Program,
-    sending: &Sending,
-    sendings: &[Sending],
-    names: &Checker,
+    site: &Sending,
+    sites: &[Sending],
+    analyzer: &Checker,
 ) -> Option<MessageId> {
-    let name = &program.messages[sending.message];
+    let name = &program.messages[site.message];
     let handled: Vec<MessageId> = (0..)
         .take(program.messages.len())
         .map(MessageId)
         .filter(|message| !handlers(program, *message).is_empty())
         .collect();
 
-    let texts = handled.iter().map(|at| program.messages[*at].as_str());
+    let texts = handled.iter().map(|id| program.messages[*id].as_str());
     let near = suggest::nearest(name, texts.clone());
 
     let meant = texts
         .zip(&handled)
         .find(|(text, _)| Some(*text) == near)
-        .map(|(_, at)| *at);
+        .map(|(_, id)| *id);
 
     // If nobody sends the similar message either, the typo may be in its rule.
-    let unsent = meant.filter(|meant| sendings.iter().all(|it| it.message != *meant));
+    let unsent = meant.filter(|meant| sites.iter().all(|it| it.message != *meant));
     let rule = unsent.and_then(|unsent| program.rules().find(|rule| rule.is_for(unsent)));
 
     let help = match (near, rule) {
@@ -122,11 +122,11 @@ fn unknown(
     };
 
     let message = format!("nobody handles `{name}`");
-    let mut mistake = Diagnostic::mistake(sending.place.clone(), message).help(help);
+    let mut error = Diagnostic::mistake(site.place.clone(), message).help(help);
     if let Some(rule) = rule {
-        mistake = mistake.also(names.place(&rule.range), "this message is never sent");
+        error = error.also(analyzer.place(&rule.range), "this message is never sent");
     }
-    names.report(mistake);
+    analyzer.report(error);
     meant
 }
 
@@ -141,38 +141,38 @@ fn handlers(program: &Program, message: MessageId) -> Vec<usize> {
 fn unsent(
     program: &Program,
     rule: &Rule,
-    sendings: &[Sending],
-    meant: &[MessageId],
-    names: &Checker,
+    sites: &[Sending],
+    misspelled: &[MessageId],
+    analyzer: &Checker,
 ) {
     let Trigger::Message { message, .. } = rule.trigger else {
         return;
     };
-    let is_sent = program.crash == Some(message) || meant.contains(&message);
+    let is_sent = program.crash == Some(message) || misspelled.contains(&message);
 
-    if !is_sent && !sendings.iter().any(|sending| sending.message == message) {
+    if !is_sent && !sites.iter().any(|sending| sending.message == message) {
         let name = &program.messages[message];
         let text = format!("nobody sends `{name}`, so this rule never runs");
         let help = "send it somewhere, or remove the rule";
-        names.mistake(names.place(&rule.range), text, help);
+        analyzer.mistake(analyzer.place(&rule.range), text, help);
     }
 }
 
 /// Reports a rule that comes after another one for the same message which always applies, or a
 /// queued rule beside one that is not queued.
-fn unreachable(program: &Program, before: &[Rule], rule: &Rule, names: &Checker) {
-    let same: Vec<&Rule> = before
+fn unreachable(program: &Program, earlier_rules: &[Rule], rule: &Rule, analyzer: &Checker) {
+    let same: Vec<&Rule> = earlier_rules
         .iter()
         .filter(|other| are_for_the_same(&other.trigger, &rule.trigger))
         .collect();
 
     // A scene can leave out a rule with a label.
-    let is_first = |first: &&&Rule| first.label.is_none() && !is_guarded(program, first);
-    if let Some(first) = same.iter().find(is_first) {
+    let always_applies = |first: &&&Rule| first.label.is_none() && !is_guarded(program, first);
+    if let Some(first) = same.iter().find(always_applies) {
         let message = "this rule never runs";
-        let what = "this rule always comes first";
+        let label = "this rule always comes first";
         let help = "for each message, only the first rule whose guards hold runs";
-        names.conflict(&rule.range, message, &first.range, what, help);
+        analyzer.conflict(&rule.range, message, &first.range, label, help);
         return;
     }
 
@@ -180,13 +180,13 @@ fn unreachable(program: &Program, before: &[Rule], rule: &Rule, names: &Checker)
     if let Some(other) = same.find(|other| other.is_queued() != rule.is_queued()) {
         let message = "some rules for this message are queued, and others are not";
         let help = "write `, queued` on all of them, or on none";
-        names.conflict(&rule.range, message, &other.range, "the other", help);
+        analyzer.conflict(&rule.range, message, &other.range, "the other", help);
     }
 }
 
 /// Returns whether two rules are for the same message, or both for a restart.
-fn are_for_the_same(one: &Trigger, other: &Trigger) -> bool {
-    match (one, other) {
+fn are_for_the_same(first: &Trigger, other: &Trigger) -> bool {
+    match (first, other) {
         (Trigger::Message { message: a, .. }, Trigger::Message { message: b, .. }) => a == b,
         (Trigger::Restart, Trigger::Restart) => true,
         _ => false,
@@ -203,7 +203,7 @@ fn is_guarded(program: &Program, rule: &Rule) -> bool {
 }
 
 /// Reports an action that can happen again and again.
-fn restless(program: &Program, rule: &Rule, names: &Checker) {
+fn restless(program: &Program, rule: &Rule, analyzer: &Checker) {
     let Trigger::Action {
         name,
         after: None,
@@ -233,11 +233,11 @@ fn restless(program: &Program, rule: &Rule, names: &Checker) {
     } else {
         "add a guard that says when it happens: `when …`"
     };
-    names.mistake(names.place(&rule.range), message, help);
+    analyzer.mistake(analyzer.place(&rule.range), message, help);
 }
 
 /// Reports words that no register can ever hold.
-fn idle_words(program: &Program, names: &Checker) {
+fn idle_words(program: &Program, analyzer: &Checker) {
     let mut used = vec![false; program.words.len()];
 
     for role in &program.roles {
@@ -260,11 +260,11 @@ fn idle_words(program: &Program, names: &Checker) {
         });
     }
 
-    for (word, is_used) in names.words.iter().zip(used) {
+    for (word, is_used) in analyzer.words.iter().zip(used) {
         if !is_used {
             let message = format!("no rule ever sets it to `{}`", word.text);
             let help = "set it somewhere, or remove it";
-            names.mistake(names.place(&word.range), message, help);
+            analyzer.mistake(analyzer.place(&word.range), message, help);
         }
     }
 }

@@ -27,10 +27,10 @@ use std::sync::Arc;
 /// All errors in it.
 pub fn check(source: &Arc<Source>, tree: &Arc<Tree>) -> Result<Program, Diagnostics> {
     if tree.roles.is_empty() {
-        let place = source.place(0..0);
+        let span = source.place(0..0);
         let help = "start with `role client`, followed by its registers and rules";
         return Err(vec![
-            Diagnostic::mistake(place, "this protocol has no roles").help(help),
+            Diagnostic::mistake(span, "this protocol has no roles").help(help),
         ]);
     }
 
@@ -69,7 +69,7 @@ impl Checker {
             .iter()
             .enumerate()
             .filter(|(_, label)| label.is_off)
-            .filter_map(|(at, _)| small(at))
+            .filter_map(|(index, _)| small(index))
             .collect()
     }
 
@@ -89,7 +89,8 @@ impl Checker {
             .and_then(|(role, register)| self.field_of(role, register));
         let searches = self.searches(tree);
 
-        let holds = outcome.and_then(|(role, register)| self.types.get(self.holds(role, register)));
+        let outcome_type =
+            outcome.and_then(|(role, register)| self.types.get(self.holds(role, register)));
         let order_label = tree
             .keeps_order
             .as_ref()
@@ -130,7 +131,7 @@ impl Checker {
                 .collect(),
             claims,
             outcome,
-            outcome_has_names: !matches!(holds, None | Some(Type::Number | Type::Word)),
+            outcome_has_names: !matches!(outcome_type, None | Some(Type::Number | Type::Word)),
             order: tree
                 .keeps_order
                 .as_ref()
@@ -164,9 +165,9 @@ fn carried(tree: &Tree, message: &str) -> Vec<String> {
     names.unwrap_or_default()
 }
 
-fn record(known: &KnownRecord) -> Record {
+fn record(symbol: &KnownRecord) -> Record {
     Record {
-        name: known.name.text.clone(),
-        fields: copies(&known.fields),
+        name: symbol.name.text.clone(),
+        fields: copies(&symbol.fields),
     }
 }

@@ -132,23 +132,23 @@ impl_has_name!(KnownRegister, KnownMessage, KnownRecord);
 impl_has_name!(Label, RecordNode, RegisterNode, RoleNode);
 
 /// Returns the index of the item with this name.
-pub fn position<T: HasName>(all: &[T], name: &str) -> Option<usize> {
-    all.iter().position(|it| it.name().text == name)
+pub fn position<T: HasName>(items: &[T], name: &str) -> Option<usize> {
+    items.iter().position(|item| item.name().text == name)
 }
 
 /// Returns the names of the items, with their ranges.
-pub fn names<T: HasName>(all: &[T]) -> Vec<&Named> {
-    all.iter().map(HasName::name).collect()
+pub fn names<T: HasName>(items: &[T]) -> Vec<&Named> {
+    items.iter().map(HasName::name).collect()
 }
 
 /// Returns the names of the items as owned strings.
-pub fn copies<T: HasName>(all: &[T]) -> Vec<String> {
-    texts(all).map(String::from).collect()
+pub fn copies<T: HasName>(items: &[T]) -> Vec<String> {
+    texts(items).map(String::from).collect()
 }
 
 /// Iterates over the names of the items.
-pub fn texts<T: HasName>(all: &[T]) -> impl Iterator<Item = &str> + Clone {
-    all.iter().map(|it| it.name().text.as_str())
+pub fn texts<T: HasName>(items: &[T]) -> impl Iterator<Item = &str> + Clone {
+    items.iter().map(|item| item.name().text.as_str())
 }
 
 /// The state of semantic analysis: symbol tables, inferred types and diagnostics.
@@ -190,19 +190,20 @@ impl Checker {
     /// Creates an analyzer with the declarations of an AST.
     pub fn of(source: &Arc<Source>, tree: &Tree) -> Checker {
         let plurals: Vec<String> = tree.roles.iter().map(all_of).collect();
-        let called = Names {
+        let type_names = Names {
             roles: copies(&tree.roles),
             plurals: plurals.clone(),
             records: copies(&tree.records),
         };
 
-        let said = |role: &RoleNode| role.plural.as_ref().unwrap_or(&role.name).range.clone();
+        let plural_range =
+            |role: &RoleNode| role.plural.as_ref().unwrap_or(&role.name).range.clone();
 
         let mut checker = Checker {
             source: source.clone(),
             roles: Vec::new(),
             plurals,
-            said: tree.roles.iter().map(said).collect(),
+            said: tree.roles.iter().map(plural_range).collect(),
             records: Vec::new(),
             may_guess: false,
             messages: Vec::new(),
@@ -211,7 +212,7 @@ impl Checker {
             words: Vec::new(),
             limits: names(&tree.limits).into_iter().cloned().collect(),
             labels: Vec::new(),
-            types: Types::new(called),
+            types: Types::new(type_names),
             diagnostics: RefCell::default(),
             noted: RefCell::default(),
         };
@@ -250,29 +251,29 @@ impl Checker {
     /// Reports an error, with help on how to correct it.
     pub fn mistake(
         &self,
-        place: Place,
+        span: Place,
         message: impl Into<String>,
         help: impl Into<Help>,
     ) -> Unreadable {
-        self.report(Diagnostic::mistake(place, message).help(help))
+        self.report(Diagnostic::mistake(span, message).help(help))
     }
 
     /// Reports an error that involves a second range, which gets `other_label`.
     pub fn conflict(
         &self,
-        at: &Range<usize>,
+        range: &Range<usize>,
         message: impl Into<String>,
         other: &Range<usize>,
-        what: &str,
+        other_label: &str,
         help: impl Into<Help>,
     ) -> Unreadable {
-        let mistake = Diagnostic::mistake(self.place(at), message);
-        self.report(mistake.also(self.place(other), what).help(help))
+        let error = Diagnostic::mistake(self.place(range), message);
+        self.report(error.also(self.place(other), other_label).help(help))
     }
 
     /// Adds a diagnostic.
-    pub fn report(&self, mistake: Diagnostic) -> Unreadable {
-        self.diagnostics.borrow_mut().push(mistake);
+    pub fn report(&self, diagnostic: Diagnostic) -> Unreadable {
+        self.diagnostics.borrow_mut().push(diagnostic);
         Unreadable
     }
 
@@ -290,8 +291,8 @@ impl Checker {
     }
 
     /// Records the type of the value that `name` declares.
-    pub fn note_type(&self, name: &Named, holds: TypeId) {
-        self.noted.borrow_mut().note_type(name, holds);
+    pub fn note_type(&self, name: &Named, type_id: TypeId) {
+        self.noted.borrow_mut().note_type(name, type_id);
     }
 
     /// Returns whether there are any errors so far.
@@ -338,9 +339,9 @@ impl Checker {
 
         let mut fields = Vec::new();
         for field in &record.fields {
-            let holds = self.types.unknown();
-            self.note_type(field, holds);
-            fields.push((field.clone(), holds));
+            let type_id = self.types.unknown();
+            self.note_type(field, type_id);
+            fields.push((field.clone(), type_id));
         }
 
         self.records.push(KnownRecord {
@@ -355,11 +356,11 @@ impl Checker {
         let mut registers = Vec::new();
 
         for register in &role.registers {
-            let holds = self.types.unknown();
-            self.note_type(&register.name, holds);
+            let type_id = self.types.unknown();
+            self.note_type(&register.name, type_id);
             registers.push(KnownRegister {
                 name: register.name.clone(),
-                holds,
+                holds: type_id,
             });
         }
 
@@ -377,15 +378,15 @@ impl Checker {
 
     /// Reports plurals that are the same as the name or the plural of another role.
     fn plurals(&self, roles: &[RoleNode]) {
-        for (nth, (role, plural)) in roles.iter().zip(&self.plurals).enumerate() {
-            if let Some(said) = &role.plural {
-                self.reserved("role", said);
-                self.note("role", said, &said.range);
+        for (index, (role, plural)) in roles.iter().zip(&self.plurals).enumerate() {
+            if let Some(explicit) = &role.plural {
+                self.reserved("role", explicit);
+                self.note("role", explicit, &explicit.range);
             }
 
             let is_same = |other: &usize| {
                 let name = &roles[*other].name.text;
-                let is_twice = *other < nth && self.plurals[*other] == *plural;
+                let is_twice = *other < index && self.plurals[*other] == *plural;
                 *name != role.name.text && (is_twice || name == plural)
             };
             let Some(other) = (0..roles.len()).find(is_same) else {
@@ -401,10 +402,10 @@ impl Checker {
     }
 
     /// Reports, once, that there are more of something than a byte can index.
-    fn too_many(&self, what: &str, count: usize, at: &Range<usize>) {
+    fn too_many(&self, noun: &str, count: usize, range: &Range<usize>) {
         if count == SMALL_MAX + 1 {
-            let message = format!("more than {SMALL_MAX} {what}");
-            self.mistake(self.place(at), message, "make the protocol smaller");
+            let message = format!("more than {SMALL_MAX} {noun}");
+            self.mistake(self.place(range), message, "make the protocol smaller");
         }
     }
 
@@ -432,39 +433,42 @@ impl Checker {
     }
 
     /// Records declarations, and reports names that are reserved, duplicated or too many.
-    pub fn distinct(&self, what: &'static str, all: &[&Named], max: usize) {
-        for (nth, name) in all.iter().enumerate() {
-            self.reserved(what, name);
-            self.note(what, name, &name.range);
+    pub fn distinct(&self, kind: &'static str, declared: &[&Named], max: usize) {
+        for (index, name) in declared.iter().enumerate() {
+            self.reserved(kind, name);
+            self.note(kind, name, &name.range);
 
-            if let Some(first) = all[..nth].iter().find(|first| first.text == name.text) {
-                let message = format!("a second {what} called `{}`", name.text);
+            if let Some(first) = declared[..index]
+                .iter()
+                .find(|first| first.text == name.text)
+            {
+                let message = format!("a second {kind} called `{}`", name.text);
                 let first = &first.range;
                 let help = "rename one of them";
                 self.conflict(&name.range, message, first, "first here", help);
-            } else if nth == max {
-                let message = format!("more than {max} {what}s");
-                let place = self.place(&name.range);
-                self.mistake(place, message, "make the protocol smaller");
+            } else if index == max {
+                let message = format!("more than {max} {kind}s");
+                let span = self.place(&name.range);
+                self.mistake(span, message, "make the protocol smaller");
             }
         }
     }
 
-    fn reserved(&self, what: &str, name: &Named) {
+    fn reserved(&self, kind: &str, name: &Named) {
         let mut keywords = STATEMENTS.iter().chain(&RESERVED);
         if keywords.any(|word| *word == name.text) {
-            let message = format!("{} cannot be called `{}`", with_article(what), name.text);
+            let message = format!("{} cannot be called `{}`", with_article(kind), name.text);
             self.mistake(self.place(&name.range), message, "it is a keyword");
         }
     }
 
     /// Resolves the singular name of a role, and reports an unknown one.
     pub fn role_called(&self, name: &Named) -> Option<RoleId> {
-        let Some(at) = position(&self.roles, &name.text) else {
+        let Some(index) = position(&self.roles, &name.text) else {
             return self.unknown("role", name, texts(&self.roles)).none();
         };
-        self.note("role", name, &self.roles[at].0.range);
-        small(at).map(RoleId)
+        self.note("role", name, &self.roles[index].0.range);
+        small(index).map(RoleId)
     }
 
     /// Resolves the plural of a role, `acceptors`, and reports an unknown one.
@@ -480,18 +484,19 @@ impl Checker {
     pub fn plural(&self, name: &Named) -> Option<RoleId> {
         let (text, all) = (&name.text, || texts(&self.roles).zip(&self.plurals));
         // Protocols of earlier versions may use `processes` for something else, and say `processs`.
-        let is_other = self
+        let is_limit_or_word = self
             .limits
             .iter()
             .chain(&self.words)
             .any(|it| it.text == *text);
-        let is_former =
+        let is_legacy =
             |(role, all): (&str, &String)| *all == plural(role) && former_plural(role) == *text;
         let role = all()
             .position(|(role, all)| {
-                all == text && !(is_other && *all == plural(role) && *all != former_plural(role))
+                all == text
+                    && !(is_limit_or_word && *all == plural(role) && *all != former_plural(role))
             })
-            .or_else(|| all().position(is_former))?;
+            .or_else(|| all().position(is_legacy))?;
         self.note("role", name, &self.said[role]);
         small(role).map(RoleId)
     }
@@ -499,20 +504,23 @@ impl Checker {
     /// Resolves the name of a register, and reports an unknown one.
     pub fn register(&self, role: RoleId, name: &Named) -> Option<RegisterId> {
         let (role, registers) = &self.roles[role];
-        if let Some(at) = position(registers, &name.text) {
-            self.note("register", name, &registers[at].name.range);
-            return small(at).map(RegisterId);
+        if let Some(index) = position(registers, &name.text) {
+            self.note("register", name, &registers[index].name.range);
+            return small(index).map(RegisterId);
         }
 
-        let all = || texts(registers);
+        let candidates = || texts(registers);
         let declare = format!("declare it in `role {}`: `{} = …`", role.text, name.text);
-        let text = match suggest::nearest(&name.text, all()) {
+        let text = match suggest::nearest(&name.text, candidates()) {
             Some(near) => format!("did you mean `{near}`? If not, {declare}"),
             None if registers.is_empty() => declare,
-            None => format!("{}; or {declare}", suggest::remedy(&name.text, all())),
+            None => format!(
+                "{}; or {declare}",
+                suggest::remedy(&name.text, candidates())
+            ),
         };
 
-        let instead = suggest::instead(&name.text, all());
+        let instead = suggest::instead(&name.text, candidates());
         let message = format!("`{}` has no register `{}`", role.text, name.text);
         self.mistake(self.place(&name.range), message, Help { instead, text })
             .none()
@@ -535,13 +543,13 @@ impl Checker {
         };
         self.note("label", &name, &name.range);
 
-        let Some(at) = position(&self.labels, text) else {
+        let Some(index) = position(&self.labels, text) else {
             self.labels.push(label.clone());
             self.too_many("labels", self.labels.len(), range);
             return small(self.labels.len() - 1);
         };
 
-        let first = &self.labels[at];
+        let first = &self.labels[index];
 
         if first.is_off != label.is_off {
             let (has, other) = if label.is_off {
@@ -555,34 +563,36 @@ impl Checker {
             self.conflict(range, message, &first.name.range, "here", help);
         }
 
-        small(at)
+        small(index)
     }
 
     /// Returns help if `name` seems to be meant as the plural of a role, but is not: `processes`.
     fn otherwise_called(&self, name: &str) -> Option<String> {
-        let is_meant = |role: &str, all: &str| {
-            let ending = name.strip_prefix(role).unwrap_or_default();
-            all == plural(role) && all != name && matches!(ending, "s" | "es" | "en")
+        let is_meant = |role: &str, role_plural: &str| {
+            let suffix = name.strip_prefix(role).unwrap_or_default();
+            role_plural == plural(role)
+                && role_plural != name
+                && matches!(suffix, "s" | "es" | "en")
         };
 
         let mut roles = texts(&self.roles).zip(&self.plurals);
-        let (role, all) = roles.find(|(role, all)| is_meant(role, all))?;
+        let (role, role_plural) = roles.find(|(role, role_plural)| is_meant(role, role_plural))?;
         Some(format!(
-            "the plural is `{all}`; to use another one, write `role {role}, {name}`"
+            "the plural is `{role_plural}`; to use another one, write `role {role}, {name}`"
         ))
     }
 
     /// Reports an unknown name, and suggests what may have been meant.
     pub fn unknown<'n>(
         &self,
-        what: &str,
+        kind: &str,
         name: &Named,
-        all: impl Iterator<Item = &'n str> + Clone,
+        candidates: impl Iterator<Item = &'n str> + Clone,
     ) -> Unreadable {
-        let message = format!("unknown {what} `{}`", name.text);
-        let remedy = || suggest::remedy(&name.text, all);
-        let all_of_role = self.otherwise_called(&name.text).filter(|_| what == "role");
-        let help = all_of_role.map_or_else(remedy, Help::from);
+        let message = format!("unknown {kind} `{}`", name.text);
+        let remedy = || suggest::remedy(&name.text, candidates);
+        let plural_help = self.otherwise_called(&name.text).filter(|_| kind == "role");
+        let help = plural_help.map_or_else(remedy, Help::from);
 
         self.mistake(self.place(&name.range), message, help)
     }
@@ -632,26 +642,26 @@ impl Checker {
 
 /// Narrows an index to the byte that the program stores. An index that does not fit has been
 /// reported already.
-pub fn small(at: usize) -> Option<u8> {
-    u8::try_from(at).ok()
+pub fn small(index: usize) -> Option<u8> {
+    u8::try_from(index).ok()
 }
 
 /// Returns the explicit plural of a role, or else the default one.
 pub fn all_of(role: &RoleNode) -> String {
     role.plural
         .as_ref()
-        .map_or_else(|| plural(&role.name.text), |said| said.text.clone())
+        .map_or_else(|| plural(&role.name.text), |explicit| explicit.text.clone())
 }
 
 /// Returns the default plural of a role: `acceptors`, `entries`, `keys`, `processes`.
 pub fn plural(role: &str) -> String {
-    let is_hissed = ["s", "x", "z", "ch", "sh"]
+    let ends_in_sibilant = ["s", "x", "z", "ch", "sh"]
         .iter()
         .any(|end| role.ends_with(end));
     let is_after_vowel = ["ay", "ey", "oy", "uy"]
         .iter()
         .any(|end| role.ends_with(end));
-    if is_hissed {
+    if ends_in_sibilant {
         format!("{role}es")
     } else if is_after_vowel {
         format!("{role}s")

@@ -30,10 +30,10 @@ const RULES_MAX: usize = 64;
 
 impl Checker {
     /// Checks the registers and rules of a role.
-    pub fn checked_role(&mut self, nth: RoleId, role: &RoleNode) -> Role {
+    pub fn checked_role(&mut self, role_id: RoleId, role: &RoleNode) -> Role {
         let mut registers = Vec::new();
-        for (at, register) in role.registers.iter().enumerate() {
-            registers.extend(self.register_of(nth, at, register));
+        for (index, register) in role.registers.iter().enumerate() {
+            registers.extend(self.register_of(role_id, index, register));
         }
 
         if let Some(extra) = role.rules.get(RULES_MAX) {
@@ -50,13 +50,13 @@ impl Checker {
 
         let mut rules = Vec::new();
         for rule in &role.rules {
-            rules.extend(self.rule(nth, role, rule));
+            rules.extend(self.rule(role_id, role, rule));
         }
 
         // A register with `any of` gets a generated action of the same name, which chooses its
         // initial value.
-        for open in role.registers.iter().filter(|it| it.any_of.is_some()) {
-            let Named { text, range } = &open.name;
+        for chosen in role.registers.iter().filter(|it| it.any_of.is_some()) {
+            let Named { text, range } = &chosen.name;
 
             if let Some(action) = actions.iter().find(|action| action.text == *text) {
                 let message = format!("`{text}` is already a first value to choose");
@@ -64,8 +64,10 @@ impl Checker {
                 self.conflict(&action.range, message, range, "here", help);
             }
 
-            let at = registers.iter().position(|it: &Register| it.name == *text);
-            rules.extend(at.and_then(|at| beginning(RegisterId(small(at)?), &registers[at])));
+            let index = registers.iter().position(|it: &Register| it.name == *text);
+            rules.extend(
+                index.and_then(|index| beginning(RegisterId(small(index)?), &registers[index])),
+            );
         }
 
         Role {
@@ -81,11 +83,11 @@ impl Checker {
     fn register_of(
         &mut self,
         role: RoleId,
-        at: usize,
+        index: usize,
         register: &RegisterNode,
     ) -> Option<Register> {
-        let at = RegisterId(small(at)?);
-        let first = self.first_value(register, self.holds(role, at));
+        let index = RegisterId(small(index)?);
+        let first = self.first_value(register, self.holds(role, index));
 
         let mut scope = Scope {
             role: Some(role),
@@ -111,27 +113,30 @@ impl Checker {
     }
 
     /// Checks the initial value of a register.
-    fn first_value(&mut self, register: &RegisterNode, holds: TypeId) -> Option<Expr> {
-        let (role, all) = match (&register.each, &register.any_of) {
-            (None, None) => return self.same(holds, &register.first, &mut Scope::default()),
-            (None, Some(all)) => return self.any_of(&register.name, all, holds),
-            (Some(role), None) => return self.table(role, register, holds),
-            (Some(role), Some(all)) => (role, all),
+    fn first_value(&mut self, register: &RegisterNode, register_type: TypeId) -> Option<Expr> {
+        let (role, values) = match (&register.each, &register.any_of) {
+            (None, None) => {
+                return self.same(register_type, &register.first, &mut Scope::default());
+            }
+            (None, Some(values)) => return self.any_of(&register.name, values, register_type),
+            (Some(role), None) => return self.table(role, register, register_type),
+            (Some(role), Some(values)) => (role, values),
         };
 
         // This is an error, but its type is still inferred, so that the rules can be checked.
         let mut scope = Scope::default();
         let role = self.role_called(role);
-        let domain = self.go_through(std::slice::from_ref(&register.name), all, &mut scope);
+        let domain = self.go_through(std::slice::from_ref(&register.name), values, &mut scope);
         if let (Some(role), Some(_)) = (role, domain) {
-            let place = self.place(&register.name.range);
-            let table = self.types.table(role, scope.locals[0].holds, &place);
-            self.types.same(table, holds, &place);
+            let span = self.place(&register.name.range);
+            let table = self.types.table(role, scope.locals[0].holds, &span);
+            self.types.same(table, register_type, &span);
         }
 
         let message = "a table cannot begin with any of several values";
         let help = "begin with one value for all places, and let an action set the others";
-        self.mistake(self.place(&all.range), message, help).none()
+        self.mistake(self.place(&values.range), message, help)
+            .none()
     }
 
     /// Reports the label of a register if there is nothing that it could switch off.
@@ -159,23 +164,23 @@ impl Checker {
     }
 
     /// Checks `any of …` as an initial value, and lowers it to the first of these values.
-    fn any_of(&mut self, name: &Named, all: &ExprNode, holds: TypeId) -> Option<Expr> {
+    fn any_of(&mut self, name: &Named, values: &ExprNode, register_type: TypeId) -> Option<Expr> {
         let mut scope = Scope::default();
-        let checked = self.go_through(std::slice::from_ref(name), all, &mut scope)?;
-        let place = self.place(&all.range);
-        self.types.same(holds, scope.locals[0].holds, &place);
+        let checked = self.go_through(std::slice::from_ref(name), values, &mut scope)?;
+        let span = self.place(&values.range);
+        self.types.same(register_type, scope.locals[0].holds, &span);
         Some(Function::First.of(checked))
     }
 
     /// Checks the initial value of a register with an entry for each actor of a role.
-    fn table(&mut self, role: &Named, node: &RegisterNode, holds: TypeId) -> Option<Expr> {
+    fn table(&mut self, role: &Named, node: &RegisterNode, register_type: TypeId) -> Option<Expr> {
         let role = self.role_called(role)?;
-        let of = self.types.unknown();
-        let place = self.place(&node.name.range);
+        let entry_type = self.types.unknown();
+        let span = self.place(&node.name.range);
 
-        let first = self.same(of, &node.first, &mut Scope::default());
-        let table = self.types.table(role, of, &place);
-        self.types.same(table, holds, &place);
+        let first = self.same(entry_type, &node.first, &mut Scope::default());
+        let table = self.types.table(role, entry_type, &span);
+        self.types.same(table, register_type, &span);
         Some(Expr::Table(role, Box::new(first?)))
     }
 
@@ -196,10 +201,10 @@ impl Checker {
         let mut guards = Vec::new();
         for guard in &rule.guards {
             let condition = self.typed(Type::Truth, &guard.condition, &mut scope);
-            let is_inside = rule.range.contains(&guard.range.start);
+            let is_on_head_line = rule.range.contains(&guard.range.start);
 
             let label = guard.label.as_ref();
-            if let Some(label) = label.filter(|label| label.is_off && is_inside) {
+            if let Some(label) = label.filter(|label| label.is_off && is_on_head_line) {
                 let message = "a guard that is `off` needs a line of its own";
                 let help = "write it below the first line of the rule";
                 self.mistake(self.place(&label.name.range), message, help);
@@ -243,9 +248,10 @@ impl Checker {
                 let message = self.message(&name, 1)?;
                 self.crash = Some(message);
 
-                let holds = self.messages[message].carries[0];
-                self.types.want(Type::Actor, holds, &self.place(&who.range));
-                scope.locals.push(Local::of(who, holds));
+                let type_id = self.messages[message].carries[0];
+                self.types
+                    .want(Type::Actor, type_id, &self.place(&who.range));
+                scope.locals.push(Local::of(who, type_id));
                 self.shadows(scope);
 
                 Some(Trigger::Message {
@@ -263,16 +269,16 @@ impl Checker {
                 queued,
             } => {
                 let message = self.message(name, parameters.len());
-                for (nth, parameter) in parameters.iter().enumerate() {
-                    let holds = message
-                        .and_then(|at| self.messages[at].carries.get(nth).copied())
+                for (index, parameter) in parameters.iter().enumerate() {
+                    let type_id = message
+                        .and_then(|id| self.messages[id].carries.get(index).copied())
                         .unwrap_or_else(|| self.types.unknown());
-                    scope.locals.push(Local::of(parameter, holds));
+                    scope.locals.push(Local::of(parameter, type_id));
                 }
 
                 if let Some(from) = from {
-                    let place = self.place(&from.range);
-                    let actor = self.types.known(Type::Actor, place);
+                    let span = self.place(&from.range);
+                    let actor = self.types.known(Type::Actor, span);
                     scope.locals.push(Local::of(from, actor));
                 }
                 self.shadows(scope);
@@ -304,7 +310,7 @@ impl Checker {
             return None;
         };
 
-        let after = after.as_ref().and_then(|all| self.wait(name, all));
+        let after = after.as_ref().and_then(|values| self.wait(name, values));
         if *by_hand && after.is_some() {
             let message = format!("`{}` cannot be both `by hand` and `after`", name.text);
             let help = "an action `by hand` happens when somebody clicks; remove `after`";
@@ -323,10 +329,10 @@ impl Checker {
         // An action makes at most one choice: its parameter, or else a value for each receiver, or
         // else a single value.
         let choices = match (parameter, lie_in(body)) {
-            (Some((name, all)), lie) => {
+            (Some((name, values)), lie) => {
                 // The empty range matches no `any of`, so each is reported as a second choice.
                 scope.lie = lie.map(|_| (0..0, self.types.unknown()));
-                Some(self.parameter(name, all, scope)?)
+                Some(self.parameter(name, values, scope)?)
             }
             (None, Some((any, to))) => self.ways(any, to, scope),
             (None, None) => self.choice(body, scope),
@@ -350,16 +356,16 @@ impl Checker {
     }
 
     /// Checks the shortest and the longest wait of an action.
-    fn wait(&mut self, name: &Named, all: &[tree::Duration; 2]) -> Option<[Duration; 2]> {
-        if let [tree::Duration::Ms(shortest), tree::Duration::Ms(longest)] = all
+    fn wait(&mut self, action_name: &Named, bounds: &[tree::Duration; 2]) -> Option<[Duration; 2]> {
+        if let [tree::Duration::Ms(shortest), tree::Duration::Ms(longest)] = bounds
             && (*shortest < 1 || longest < shortest || *longest > AFTER_MAX)
         {
             let message = format!("a wait cannot be {shortest} to {longest} ms");
             let help = format!("write two numbers from 1 to {AFTER_MAX}, the smaller one first");
-            self.mistake(self.place(&name.range), message, help);
+            self.mistake(self.place(&action_name.range), message, help);
         }
 
-        let [shortest, longest] = all.each_ref().map(|time| self.duration(time));
+        let [shortest, longest] = bounds.each_ref().map(|time| self.duration(time));
         Some([shortest?, longest?])
     }
 
@@ -369,7 +375,7 @@ impl Checker {
             tree::Duration::Limit(name) => name,
         };
 
-        let Some(at) = position(&self.limits, &name.text) else {
+        let Some(index) = position(&self.limits, &name.text) else {
             let message = format!("there is no limit `{}`", name.text);
             let known = self.limits.iter().map(|limit| limit.text.as_str());
             let remedy = suggest::remedy(&name.text, known);
@@ -377,14 +383,16 @@ impl Checker {
                 .mistake(self.place(&name.range), message, remedy)
                 .none();
         };
-        self.note("limit", name, &self.limits[at].range.clone());
-        Some(Duration::Limit { limit: small(at)? })
+        self.note("limit", name, &self.limits[index].range.clone());
+        Some(Duration::Limit {
+            limit: small(index)?,
+        })
     }
 
     /// Makes the parameter of an action a local, and returns the set or list from which it is
     /// chosen.
-    fn parameter(&mut self, name: &Named, all: &ExprNode, scope: &mut Scope) -> Option<Expr> {
-        let choices = self.go_through(std::slice::from_ref(name), all, scope);
+    fn parameter(&mut self, name: &Named, domain: &ExprNode, scope: &mut Scope) -> Option<Expr> {
+        let choices = self.go_through(std::slice::from_ref(name), domain, scope);
         if choices.is_none() {
             // The rule can still be checked.
             let unknown = self.types.unknown();
@@ -415,15 +423,15 @@ impl Checker {
         // A parameter is chosen before the body runs, so its values must not depend on a register
         // that the body has changed by then.
         let registers = scope.role.map(|role| &self.roles[role].1);
-        let mut read = None;
+        let mut stale = None;
         visit::expressions(&choices, &mut |part| {
-            let Expr::Register(at) = part else { return };
-            let known = registers.and_then(|all| all.get(usize::from(at.0)));
+            let Expr::Register(id) = part else { return };
+            let known = registers.and_then(|symbols| symbols.get(usize::from(id.0)));
             let name = known.map(|known| &known.name.text);
-            read = read.or(name.filter(|name| changed.contains(name)));
+            stale = stale.or(name.filter(|name| changed.contains(name)));
         });
 
-        if let Some(name) = read {
+        if let Some(name) = stale {
             let message = format!("`{name}` has already been changed by this action");
             let help = "choose first, and change it afterwards";
             self.mistake(self.place(&any.range), message, help);
@@ -433,15 +441,15 @@ impl Checker {
 
     /// Adds a hidden parameter that assigns one of several values to each receiver, and returns all
     /// such assignments.
-    fn ways(&mut self, any: &ExprNode, to: &ExprNode, scope: &mut Scope) -> Option<Expr> {
-        let ExprKind::AnyOf(values) = &any.kind else {
+    fn ways(&mut self, any_of: &ExprNode, to: &ExprNode, scope: &mut Scope) -> Option<Expr> {
+        let ExprKind::AnyOf(values) = &any_of.kind else {
             return None;
         };
 
         let named = |text: &str| {
             [Named {
                 text: text.to_string(),
-                range: any.range.clone(),
+                range: any_of.range.clone(),
             }]
         };
 
@@ -457,8 +465,8 @@ impl Checker {
         };
 
         let mut is_fixed = receiver.role.is_some();
-        visit::expressions(&receivers, &mut |it| {
-            is_fixed &= !matches!(it, Expr::Register(_));
+        visit::expressions(&receivers, &mut |expr| {
+            is_fixed &= !matches!(expr, Expr::Register(_));
         });
 
         if !is_fixed {
@@ -467,7 +475,7 @@ impl Checker {
             self.mistake(self.place(&to.range), message, help);
         }
 
-        scope.lie = Some((any.range.clone(), value.holds));
+        scope.lie = Some((any_of.range.clone(), value.holds));
         let [name] = named("told each");
         let unknown = self.types.unknown();
         scope.locals.push(Local::of(&name, unknown));
@@ -502,7 +510,7 @@ impl Checker {
     pub fn message(&mut self, name: &Named, carries: usize) -> Option<MessageId> {
         self.note("message", name, &name.range);
 
-        let Some(at) = position(&self.messages, &name.text) else {
+        let Some(index) = position(&self.messages, &name.text) else {
             let carries = (0..carries).map(|_| self.types.unknown()).collect();
             self.messages.push(KnownMessage {
                 name: name.clone(),
@@ -511,21 +519,21 @@ impl Checker {
             return small(self.messages.len() - 1).map(MessageId);
         };
 
-        let first = &self.messages[at];
+        let first = &self.messages[index];
         // Limits are reported at the first use, in the second pass: the errors of the first are
         // discarded.
         let is_first = first.name.range == name.range;
-        let place = || self.place(&name.range);
+        let span = || self.place(&name.range);
 
         if is_first && carries > CARRIES_MAX {
             let message = format!("`{}` carries {carries} values", name.text);
             let help = format!("a message carries up to {CARRIES_MAX} values; send two messages");
-            self.mistake(place(), message, help);
+            self.mistake(span(), message, help);
         }
 
-        if is_first && at == NAMES_MAX {
+        if is_first && index == NAMES_MAX {
             let message = format!("more than {NAMES_MAX} messages");
-            self.mistake(place(), message, "make the protocol smaller");
+            self.mistake(span(), message, "make the protocol smaller");
         }
 
         if first.carries.len() != carries {
@@ -540,23 +548,23 @@ impl Checker {
             return conflict.none();
         }
 
-        small(at).map(MessageId)
+        small(index).map(MessageId)
     }
 
-    fn block(&mut self, statements: &[StatementNode], within: &mut Scope) -> Vec<Statement> {
-        let mut all = Vec::new();
+    fn block(&mut self, statements: &[StatementNode], scope: &mut Scope) -> Vec<Statement> {
+        let mut lowered = Vec::new();
 
         for statement in statements {
-            let does = self.does(&statement.kind, within);
+            let does = self.does(&statement.kind, scope);
             let label = self.label(statement.label.as_ref());
 
-            all.extend(does.map(|does| Statement {
+            lowered.extend(does.map(|does| Statement {
                 does,
                 label,
                 range: statement.range.clone(),
             }));
         }
-        all
+        lowered
     }
 
     fn does(&mut self, kind: &StatementKind, scope: &mut Scope) -> Option<Instruction> {
@@ -564,13 +572,13 @@ impl Checker {
 
         match kind {
             StatementKind::Set(target, value) => {
-                let place = self.target(target, scope);
-                let holds = place
+                let assigned = self.target(target, scope);
+                let type_id = assigned
                     .as_ref()
-                    .map(|(_, holds)| *holds)
+                    .map(|(_, type_id)| *type_id)
                     .unwrap_or_else(|| self.types.unknown());
-                let value = self.same(holds, value, scope);
-                Some(place?.0.becomes(value?))
+                let value = self.same(type_id, value, scope);
+                Some(assigned?.0.becomes(value?))
             }
             StatementKind::Add(value, target) => {
                 let value = self.typed(Type::Actor, value, scope);
@@ -582,48 +590,50 @@ impl Checker {
             }
 
             StatementKind::Append(value, target) => {
-                let (value, of) = self.expression(value, scope)?;
-                self.list(target, of, scope)?.changes(Append, value)
+                let (value, element_type) = self.expression(value, scope)?;
+                self.list(target, element_type, scope)?
+                    .changes(Append, value)
             }
             StatementKind::AppendEach(value, target) => {
-                let of = self.types.unknown();
-                let list = self.types.list(of, &self.place_in(target));
+                let element_type = self.types.unknown();
+                let list = self.types.list(element_type, &self.place_in(target));
                 let value = self.same(list, value, scope);
-                self.list(target, of, scope)?.changes(Join, value?)
+                self.list(target, element_type, scope)?
+                    .changes(Join, value?)
             }
             StatementKind::Cut(target, value) => {
                 let value = self.typed(Type::Number, value, scope);
-                let of = self.types.unknown();
-                self.list(target, of, scope)?.changes(Cut, value?)
+                let element_type = self.types.unknown();
+                self.list(target, element_type, scope)?.changes(Cut, value?)
             }
 
             StatementKind::DropFirst(target) => {
-                let of = self.types.unknown();
-                let place = self.list(target, of, scope)?;
-                let rest = Function::Rest.of(place.now());
-                Some(place.becomes(rest))
+                let element_type = self.types.unknown();
+                let assigned = self.list(target, element_type, scope)?;
+                let rest = Function::Rest.of(assigned.now());
+                Some(assigned.becomes(rest))
             }
 
             StatementKind::Send(name, carried, to, texts) => {
                 self.sending(name, carried, to, texts, scope)
             }
 
-            StatementKind::If(condition, then, other) => {
+            StatementKind::If(condition, then, otherwise) => {
                 let condition = self.typed(Type::Truth, condition, scope);
                 let then = self.block(then, scope);
-                let other = self.block(other, scope);
-                Some(Instruction::If(condition?, then, other))
+                let otherwise = self.block(otherwise, scope);
+                Some(Instruction::If(condition?, then, otherwise))
             }
 
-            StatementKind::For(name, all, block) => {
-                let before = scope.locals.len();
-                let all = self.go_through(std::slice::from_ref(name), all, scope)?;
+            StatementKind::For(name, domain, block) => {
+                let local_count = scope.locals.len();
+                let domain = self.go_through(std::slice::from_ref(name), domain, scope)?;
                 let block = self.block(block, scope);
                 scope.depth -= 1;
-                scope.locals.truncate(before);
+                scope.locals.truncate(local_count);
 
-                let at = small(before)?;
-                Some(Instruction::For(at, name.text.clone(), all, block))
+                let local = small(local_count)?;
+                Some(Instruction::For(local, name.text.clone(), domain, block))
             }
             StatementKind::Reset(name) => self.reset(name, scope),
             StatementKind::Say(text) => Some(Instruction::Say(self.text(text, scope)?)),
@@ -643,21 +653,21 @@ impl Checker {
             return self.send(name, carried, to, texts, scope);
         }
 
-        let at = scope.locals.len();
+        let local = scope.locals.len();
         let receiver = Named {
             text: RECEIVER.to_string(),
             range: to.range.clone(),
         };
-        let all = self.go_through(std::slice::from_ref(&receiver), to, scope)?;
+        let receivers = self.go_through(std::slice::from_ref(&receiver), to, scope)?;
 
-        let one = ExprNode {
+        let current = ExprNode {
             kind: ExprKind::Name(receiver.text),
             range: receiver.range,
         };
 
-        let does = self.send(name, carried, &one, texts, scope);
+        let does = self.send(name, carried, &current, texts, scope);
         scope.depth -= 1;
-        scope.locals.truncate(at);
+        scope.locals.truncate(local);
 
         let statement = Statement {
             does: does?,
@@ -665,7 +675,12 @@ impl Checker {
             range: name.range.start..to.range.end,
         };
         let member = "receiver".to_string();
-        Some(Instruction::For(small(at)?, member, all, vec![statement]))
+        Some(Instruction::For(
+            small(local)?,
+            member,
+            receivers,
+            vec![statement],
+        ))
     }
 
     /// Checks `reset timeout`: the name must be an action of the role that has a timer.
@@ -699,32 +714,37 @@ impl Checker {
     fn target(&mut self, target: &Target, scope: &mut Scope) -> Option<(Changed, TypeId)> {
         let role = scope.role?;
         let register = self.register(role, &target.register)?;
-        let holds = self.holds(role, register);
+        let register_type = self.holds(role, register);
         let Some(at) = &target.at else {
-            return Some((Changed { register, at: None }, holds));
+            return Some((Changed { register, at: None }, register_type));
         };
 
-        let (key, of_key) = self.expression(at, scope)?;
-        let place = self.place_in(target);
+        let (key, key_type) = self.expression(at, scope)?;
+        let span = self.place_in(target);
         let at = self.place(&at.range);
-        let of = self.place_of(holds, of_key, &place, &at)?;
+        let entry_type = self.place_of(register_type, key_type, &span, &at)?;
         let at = Some(key);
-        Some((Changed { register, at }, of))
+        Some((Changed { register, at }, entry_type))
     }
 
     /// Checks a target that must be a set.
     fn set(&mut self, target: &Target, scope: &mut Scope) -> Option<Changed> {
-        let (changed, holds) = self.target(target, scope)?;
-        self.types.want(Type::Set, holds, &self.place_in(target));
+        let (changed, type_id) = self.target(target, scope)?;
+        self.types.want(Type::Set, type_id, &self.place_in(target));
         Some(changed)
     }
 
     /// Checks a target that must be a list.
-    fn list(&mut self, target: &Target, of: TypeId, scope: &mut Scope) -> Option<Changed> {
-        let (changed, holds) = self.target(target, scope)?;
-        let place = self.place_in(target);
-        let list = self.types.list(of, &place);
-        self.types.same(list, holds, &place);
+    fn list(
+        &mut self,
+        target: &Target,
+        element_type: TypeId,
+        scope: &mut Scope,
+    ) -> Option<Changed> {
+        let (changed, type_id) = self.target(target, scope)?;
+        let span = self.place_in(target);
+        let list = self.types.list(element_type, &span);
+        self.types.same(list, type_id, &span);
         Some(changed)
     }
 
@@ -744,16 +764,16 @@ impl Checker {
     ) -> Option<Instruction> {
         let message = self.message(name, carried.len());
         let mut values = Vec::new();
-        for (nth, value) in carried.iter().enumerate() {
-            let holds = message
-                .and_then(|at| self.messages[at].carries.get(nth).copied())
+        for (index, value) in carried.iter().enumerate() {
+            let type_id = message
+                .and_then(|id| self.messages[id].carries.get(index).copied())
                 .unwrap_or_else(|| self.types.unknown());
-            values.extend(self.same(holds, value, scope));
+            values.extend(self.same(type_id, value, scope));
         }
 
         let receivers = self.receivers(to, scope);
 
-        let mut shown = Vec::new();
+        let mut labels = Vec::new();
         for (condition, text) in texts {
             let condition = match condition {
                 Some(condition) => self.typed(Type::Truth, condition, scope),
@@ -761,19 +781,19 @@ impl Checker {
             };
 
             let both = condition.and_then(|condition| Some((condition, self.text(text, scope)?)));
-            shown.extend(both);
+            labels.extend(both);
         }
 
-        let is_whole = values.len() == carried.len() && shown.len() == texts.len();
-        is_whole.then_some(Instruction::Send(message?, values, receivers?, shown))
+        let is_valid = values.len() == carried.len() && labels.len() == texts.len();
+        is_valid.then_some(Instruction::Send(message?, values, receivers?, labels))
     }
 
     /// Checks the receivers of a message: an actor or a set of actors.
     fn receivers(&mut self, to: &ExprNode, scope: &mut Scope) -> Option<Expr> {
-        let (checked, holds) = self.expression(to, scope)?;
-        if !matches!(self.types.get(holds), Some(Type::Actor | Type::Set)) {
-            let place = self.place(&to.range);
-            self.types.want(Type::Actor, holds, &place);
+        let (checked, type_id) = self.expression(to, scope)?;
+        if !matches!(self.types.get(type_id), Some(Type::Actor | Type::Set)) {
+            let span = self.place(&to.range);
+            self.types.want(Type::Actor, type_id, &span);
         }
         Some(checked)
     }
@@ -794,7 +814,7 @@ fn lie_in(block: &[StatementNode]) -> Lie<'_> {
             .iter()
             .find(|value| is_any(value))
             .map(|any| (any, to)),
-        StatementKind::If(_, then, other) => lie_in(then).or_else(|| lie_in(other)),
+        StatementKind::If(_, then, otherwise) => lie_in(then).or_else(|| lie_in(otherwise)),
         StatementKind::For(.., block) => lie_in(block),
         _ => None,
     })
@@ -811,18 +831,18 @@ fn choice_in<'t>(
         StatementKind::Set(_, value) | StatementKind::Send(_, _, value, _) if is_any(value) => {
             Some(value)
         }
-        StatementKind::Set(to, _)
-        | StatementKind::Add(_, to)
-        | StatementKind::Append(_, to)
-        | StatementKind::AppendEach(_, to)
-        | StatementKind::DropFirst(to)
-        | StatementKind::Remove(_, to)
-        | StatementKind::Cut(to, _) => {
-            changed.push(&to.register.text);
+        StatementKind::Set(target, _)
+        | StatementKind::Add(_, target)
+        | StatementKind::Append(_, target)
+        | StatementKind::AppendEach(_, target)
+        | StatementKind::DropFirst(target)
+        | StatementKind::Remove(_, target)
+        | StatementKind::Cut(target, _) => {
+            changed.push(&target.register.text);
             None
         }
-        StatementKind::If(_, then, other) => {
-            choice_in(then, changed).or_else(|| choice_in(other, changed))
+        StatementKind::If(_, then, otherwise) => {
+            choice_in(then, changed).or_else(|| choice_in(otherwise, changed))
         }
         _ => None,
     })
@@ -840,18 +860,18 @@ impl Changed {
         let register = Expr::Register(self.register);
         match &self.at {
             None => register,
-            Some(at) => BinaryFunction::Item.of(register, at.clone()),
+            Some(key) => BinaryFunction::Item.of(register, key.clone()),
         }
     }
 
     /// Returns the instruction that sets it to a value.
     fn becomes(self, value: Expr) -> Instruction {
         let register = Box::new(Expr::Register(self.register));
-        let whole = match self.at {
+        let new_value = match self.at {
             None => value,
-            Some(at) => Expr::Put(register, Box::new(at), Box::new(value)),
+            Some(key) => Expr::Put(register, Box::new(key), Box::new(value)),
         };
-        Instruction::Set(self.register, whole)
+        Instruction::Set(self.register, new_value)
     }
 
     /// Returns the instruction that sets it to `function(current value, value)`.
@@ -863,18 +883,18 @@ impl Changed {
 
 /// Returns the actions of a role.
 fn actions(role: &RoleNode) -> Vec<KnownAction> {
-    let mut all = Vec::new();
+    let mut symbols = Vec::new();
 
-    for (at, rule) in role.rules.iter().enumerate() {
+    for (rule_index, rule) in role.rules.iter().enumerate() {
         if let RuleHead::Action { name, after, .. } = &rule.head {
-            all.extend(small(at).map(|at| KnownAction {
+            symbols.extend(small(rule_index).map(|rule_index| KnownAction {
                 name: name.clone(),
-                at,
+                at: rule_index,
                 waits: after.is_some(),
             }));
         }
     }
-    all
+    symbols
 }
 
 fn action(head: &RuleHead) -> Option<&Named> {
@@ -898,14 +918,14 @@ fn shown(mut parts: Vec<TextPart>) -> RegisterText {
 }
 
 /// Generates the action with which a reader chooses the initial value of a register.
-fn beginning(register: RegisterId, of: &Register) -> Option<Rule> {
+fn beginning(register: RegisterId, declaration: &Register) -> Option<Rule> {
     // `check_initial_choice` has lowered `any of values` to `first(values)`.
-    let Expr::Function(_, choices) = &of.first else {
+    let Expr::Function(_, choices) = &declaration.first else {
         return None;
     };
 
-    let words = format!(": {} ", of.called());
-    let said = vec![
+    let words = format!(": {} ", declaration.called());
+    let sentence = vec![
         TextPart::Value(Expr::Me),
         TextPart::Words(words),
         TextPart::Value(Expr::Local(0)),
@@ -914,29 +934,29 @@ fn beginning(register: RegisterId, of: &Register) -> Option<Rule> {
 
     let does = [
         Instruction::Set(register, Expr::Local(0)),
-        Instruction::Say(said),
+        Instruction::Say(sentence),
     ];
 
     Some(Rule {
         trigger: Trigger::Action {
-            name: of.name.clone(),
+            name: declaration.name.clone(),
             by_hand: true,
             after: None,
             fairly: false,
             choices: Some((**choices).clone()),
             begins: Some(register),
         },
-        locals: vec![of.name.clone()],
+        locals: vec![declaration.name.clone()],
         guards: Vec::new(),
         body: does
             .map(|does| Statement {
                 does,
                 label: None,
-                range: of.range.clone(),
+                range: declaration.range.clone(),
             })
             .to_vec(),
         looks: false,
         label: None,
-        range: of.range.clone(),
+        range: declaration.range.clone(),
     })
 }

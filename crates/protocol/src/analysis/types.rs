@@ -93,38 +93,38 @@ impl Types {
     }
 
     /// Creates a variable that is bound to a type. Type errors cite `span` as the reason.
-    pub fn known(&mut self, of: Type, place: Place) -> TypeId {
-        self.slots.push(Slot::Known(of, place));
+    pub fn known(&mut self, ty: Type, span: Place) -> TypeId {
+        self.slots.push(Slot::Known(ty, span));
         TypeId(self.slots.len() - 1)
     }
 
     /// Creates a variable for the type of `none`: a number, a word, an actor or a record.
-    pub fn none(&mut self, place: Place) -> TypeId {
+    pub fn none(&mut self, span: Place) -> TypeId {
         let id = self.unknown();
-        self.nones.push((id, place));
+        self.nones.push((id, span));
         id
     }
 
     /// Requires that `id` turns out to be a set or a list.
-    pub fn counts(&mut self, id: TypeId, place: Place) {
-        self.counted.push((id, place));
+    pub fn counts(&mut self, id: TypeId, span: Place) {
+        self.counted.push((id, span));
     }
 
     /// Requires that `id` turns out to be a type that `container` can contain.
-    pub fn holds(&mut self, holder: Holder, id: TypeId, place: Place) {
-        self.held.push((holder, id, place));
+    pub fn holds(&mut self, container: Holder, id: TypeId, span: Place) {
+        self.held.push((container, id, span));
     }
 
     /// Creates the type of a list.
-    pub fn list(&mut self, of: TypeId, place: &Place) -> TypeId {
-        self.holds(Holder::List, of, place.clone());
-        self.known(Type::List(of), place.clone())
+    pub fn list(&mut self, element: TypeId, span: &Place) -> TypeId {
+        self.holds(Holder::List, element, span.clone());
+        self.known(Type::List(element), span.clone())
     }
 
     /// Creates the type of a table with an entry for each actor of a role.
-    pub fn table(&mut self, role: RoleId, of: TypeId, place: &Place) -> TypeId {
-        self.holds(Holder::Table, of, place.clone());
-        self.known(Type::Table(role, of), place.clone())
+    pub fn table(&mut self, role: RoleId, entry: TypeId, span: &Place) -> TypeId {
+        self.holds(Holder::Table, entry, span.clone());
+        self.known(Type::Table(role, entry), span.clone())
     }
 
     /// Keeps the inferred types, and discards the errors and the deferred constraints.
@@ -144,9 +144,9 @@ impl Types {
     }
 
     /// Unifies two types, or reports an error at `span`.
-    pub fn same(&mut self, wanted: TypeId, given: TypeId, place: &Place) {
-        let a = self.root(wanted);
-        let b = self.root(given);
+    pub fn same(&mut self, expected: TypeId, actual: TypeId, span: &Place) {
+        let a = self.root(expected);
+        let b = self.root(actual);
         if a == b {
             return;
         }
@@ -155,55 +155,62 @@ impl Types {
             (Slot::Unknown, _) => self.slots[a.0] = Slot::Link(b),
             (_, Slot::Unknown) => self.slots[b.0] = Slot::Link(a),
             (Slot::Known(Type::List(x), _), Slot::Known(Type::List(y), _)) => {
-                self.same_inside(a, b, *x, *y, place);
+                self.same_inside(a, b, *x, *y, span);
             }
-            (Slot::Known(Type::Table(of, x), _), Slot::Known(Type::Table(other, y), _))
-                if of == other =>
+            (Slot::Known(Type::Table(role, x), _), Slot::Known(Type::Table(other, y), _))
+                if role == other =>
             {
-                self.same_inside(a, b, *x, *y, place);
+                self.same_inside(a, b, *x, *y, span);
             }
             (Slot::Known(x, _), Slot::Known(y, _)) if x == y => {}
 
-            (Slot::Known(x, why), Slot::Known(y, _)) => {
-                let (wanted, given) = self.told_apart(*x, *y);
-                let message = format!("expected {wanted} but this is {given}");
+            (Slot::Known(x, reason), Slot::Known(y, _)) => {
+                let (expected, actual) = self.told_apart(*x, *y);
+                let message = format!("expected {expected} but this is {actual}");
                 let help = remedy(*x, *y, &self.names);
 
-                let mut mistake = Diagnostic::mistake(place.clone(), message).help(help);
-                if why != place {
-                    mistake = mistake.also(why.clone(), format!("{wanted} because of this"));
+                let mut error = Diagnostic::mistake(span.clone(), message).help(help);
+                if reason != span {
+                    error = error.also(reason.clone(), format!("{expected} because of this"));
                 }
-                self.diagnostics.push(mistake);
+                self.diagnostics.push(error);
             }
             (Slot::Link(_), _) | (_, Slot::Link(_)) => unreachable!("roots are no links"),
         }
     }
 
     /// Unifies the lists or tables `a` and `b`, and then their element types.
-    fn same_inside(&mut self, a: TypeId, b: TypeId, x: TypeId, y: TypeId, place: &Place) {
+    fn same_inside(
+        &mut self,
+        a: TypeId,
+        b: TypeId,
+        a_element: TypeId,
+        b_element: TypeId,
+        span: &Place,
+    ) {
         // Linking them first ends the recursion if a type contains itself.
         self.slots[a.0] = Slot::Link(b);
-        self.same(x, y, place);
+        self.same(a_element, b_element, span);
     }
 
-    fn mistake(&mut self, place: Place, message: String, help: &str) {
-        let mistake = Diagnostic::mistake(place, message).help(help);
-        self.diagnostics.push(mistake);
+    fn mistake(&mut self, span: Place, message: String, help: &str) {
+        let error = Diagnostic::mistake(span, message).help(help);
+        self.diagnostics.push(error);
     }
 
     /// Requires that `actual` is the type `expected`.
-    pub fn want(&mut self, wanted: Type, given: TypeId, place: &Place) {
-        let wanted = self.known(wanted, place.clone());
-        self.same(wanted, given, place);
+    pub fn want(&mut self, expected: Type, actual: TypeId, span: &Place) {
+        let expected = self.known(expected, span.clone());
+        self.same(expected, actual, span);
     }
 
     /// Checks the deferred constraints.
     pub fn finish(&mut self) {
-        let mistaken = self.finish_held();
+        let reported = self.finish_held();
 
-        for (id, place) in std::mem::take(&mut self.nones) {
+        for (id, span) in std::mem::take(&mut self.nones) {
             let Some(known) = self.get(id) else { continue };
-            if mistaken.contains(&self.root(id)) {
+            if reported.contains(&self.root(id)) {
                 continue;
             }
 
@@ -214,33 +221,33 @@ impl Types {
                 Type::Truth => "compare it with something: `x != none`",
                 _ => continue,
             };
-            self.mistake(place, format!("`none` is not {}", name(known)), help);
+            self.mistake(span, format!("`none` is not {}", name(known)), help);
         }
 
-        for (id, place) in std::mem::take(&mut self.counted) {
+        for (id, span) in std::mem::take(&mut self.counted) {
             let Some(known) = self.get(id) else { continue };
             if !matches!(known, Type::Set | Type::List(_)) {
                 let message = format!("cannot count {}", name(known));
-                self.mistake(place, message, "count a set or a list");
+                self.mistake(span, message, "count a set or a list");
             }
         }
     }
 
     /// Reports types inside lists, records or tables where they are not allowed, and returns them.
     fn finish_held(&mut self) -> Vec<TypeId> {
-        let mut mistaken = Vec::new();
-        for (holder, id, place) in std::mem::take(&mut self.held) {
+        let mut reported = Vec::new();
+        for (container, id, span) in std::mem::take(&mut self.held) {
             let Some(known) = self.get(id) else { continue };
-            let is_deep = matches!(known, Type::Set | Type::List(_));
+            let is_collection = matches!(known, Type::Set | Type::List(_));
 
-            let (fits, message, help) = match holder {
+            let (fits, message, help) = match container {
                 Holder::List => (
-                    !is_deep,
+                    !is_collection,
                     "a list",
                     "lists can contain numbers, words, actors or records",
                 ),
                 Holder::Record => (
-                    !is_deep && !matches!(known, Type::Record(_)),
+                    !is_collection && !matches!(known, Type::Record(_)),
                     "a record",
                     "fields can contain numbers, words or actors",
                 ),
@@ -253,11 +260,11 @@ impl Types {
 
             if !fits || matches!(known, Type::Truth | Type::Table(..)) {
                 let message = format!("{message} cannot contain {}", name(known));
-                self.mistake(place, message, help);
-                mistaken.push(self.root(id));
+                self.mistake(span, message, help);
+                reported.push(self.root(id));
             }
         }
-        mistaken
+        reported
     }
 
     /// Describes two types for one message. Two records are distinguished by their names, and two
@@ -271,9 +278,9 @@ impl Types {
     }
 
     /// Describes a type, including the name of its record or its role.
-    fn own_name(&self, of: Type) -> String {
-        match of {
-            Type::Record(at) => format!("`{}`", self.names.records[usize::from(at)]),
+    fn own_name(&self, ty: Type) -> String {
+        match ty {
+            Type::Record(index) => format!("`{}`", self.names.records[usize::from(index)]),
             Type::Table(role, _) => {
                 format!("a table of {}", self.names.plurals[usize::from(role.0)])
             }
@@ -290,8 +297,8 @@ impl Types {
 }
 
 /// Returns the name of a type in messages, with its article.
-pub fn name(of: Type) -> &'static str {
-    match of {
+pub fn name(ty: Type) -> &'static str {
+    match ty {
         Type::Number => "a number",
         Type::Word => "a word",
         Type::Actor => "an actor",
@@ -304,9 +311,9 @@ pub fn name(of: Type) -> &'static str {
 }
 
 /// Returns help for a type mismatch.
-fn remedy(wanted: Type, given: Type, names: &Names) -> String {
+fn remedy(expected: Type, actual: Type, names: &Names) -> String {
     let role = names.roles.first().map_or("", String::as_str);
-    let help = match (wanted, given) {
+    let help = match (expected, actual) {
         (Type::Number, Type::Actor) => "`number(x)` is the number of actor `x`",
         (Type::Actor, Type::Number) => {
             return format!("`{role}(n)` is the {role} with number `n`");
@@ -315,8 +322,8 @@ fn remedy(wanted: Type, given: Type, names: &Names) -> String {
             "use the same kind of value in both places"
         }
         (_, Type::Record(_)) => "a field of a record is `x.name`",
-        (Type::Record(at), _) => {
-            let record = &names.records[usize::from(at)];
+        (Type::Record(index), _) => {
+            let record = &names.records[usize::from(index)];
             return format!("a record is made of its fields: `{record}(…)`");
         }
         (_, Type::Table(..)) => "to read the entry for actor `a`, write `x[a]`",

@@ -40,29 +40,29 @@ impl Noted {
     }
 
     /// Records the type of the value that `name` declares.
-    pub fn note_type(&mut self, name: &Named, holds: TypeId) {
-        self.types.insert(name.range.start, holds);
+    pub fn note_type(&mut self, name: &Named, type_id: TypeId) {
+        self.types.insert(name.range.start, type_id);
     }
 
     /// Returns all uses in source order, with their final types.
-    pub fn into_uses(self, text: &str, known: &Types) -> Vec<Use> {
+    pub fn into_uses(self, source_text: &str, type_table: &Types) -> Vec<Use> {
         let mut uses = self.uses;
-        uses.sort_by_key(|one| (one.range.start, one.declared.start));
+        uses.sort_by_key(|name_use| (name_use.range.start, name_use.declared.start));
         // Rules are checked twice, so their names are recorded twice.
-        uses.dedup_by_key(|one| one.range.start);
+        uses.dedup_by_key(|name_use| name_use.range.start);
 
         // These have no declaration, so the first use counts as one.
         let mut first: BTreeMap<(&str, &str), Range<usize>> = BTreeMap::new();
-        for one in &mut uses {
-            if matches!(one.kind, "label" | "word" | "message") {
-                let name = (one.kind, &text[one.range.clone()]);
-                let first = first.entry(name).or_insert_with(|| one.range.clone());
-                one.declared = first.clone();
+        for name_use in &mut uses {
+            if matches!(name_use.kind, "label" | "word" | "message") {
+                let name = (name_use.kind, &source_text[name_use.range.clone()]);
+                let first = first.entry(name).or_insert_with(|| name_use.range.clone());
+                name_use.declared = first.clone();
             }
 
-            let holds = self.types.get(&one.declared.start);
-            let holds = holds.and_then(|holds| known.get(*holds));
-            one.holds = holds.map(types::name);
+            let type_id = self.types.get(&name_use.declared.start);
+            let type_id = type_id.and_then(|type_id| type_table.get(*type_id));
+            name_use.holds = type_id.map(types::name);
         }
         uses
     }

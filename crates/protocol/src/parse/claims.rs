@@ -20,9 +20,9 @@ pub const WORDS: [&str; 6] = [
 ];
 
 /// Parses a claim that begins with `keyword`: the rest of its line, and the lines below it.
-pub fn claim(word: &str, mut line: Cursor<'_>, node: &Node, tree: &mut Tree) -> Read<()> {
+pub fn claim(keyword: &str, mut line: Cursor<'_>, node: &Node, tree: &mut Tree) -> Read<()> {
     let mut lasts = false;
-    let (kind, name, members) = match word {
+    let (kind, name, members) = match keyword {
         "invariant" => (ClaimKind::Invariant, line.name("a name")?, Vec::new()),
         "goal" => (ClaimKind::Goal, line.name("a name")?, Vec::new()),
         "possible" => (ClaimKind::Possible, line.name("a name")?, Vec::new()),
@@ -83,8 +83,8 @@ pub fn claim(word: &str, mut line: Cursor<'_>, node: &Node, tree: &mut Tree) -> 
 
             let message = format!("`{}` needs {count} below it", name.text);
             let text = |node: &Node| line.reader.source.text[node.range.clone()].trim();
-            let written: Vec<&str> = lines.iter().map(text).collect();
-            let help = instead_of_lines(&written, &kind, tree);
+            let source_lines: Vec<&str> = lines.iter().map(text).collect();
+            let help = instead_of_lines(&source_lines, &kind, tree);
             return Err(line.mistake(name.range, message, help));
         }
     };
@@ -126,8 +126,8 @@ fn instead_of_lines(lines: &[&str], kind: &ClaimKind, tree: &Tree) -> String {
 fn what_to_write(kind: &ClaimKind, tree: &Tree) -> String {
     match kind {
         ClaimKind::Invariant | ClaimKind::Goal | ClaimKind::Judge { .. } => {
-            let all = tree.roles.first().map_or("clients".into(), all_of);
-            format!("write the condition, indented: `all a, b in {all}: …`; a `say` may follow")
+            let plural = tree.roles.first().map_or("clients".into(), all_of);
+            format!("write the condition, indented: `all a, b in {plural}: …`; a `say` may follow")
         }
         ClaimKind::Possible => {
             "write when it must be possible, `when …`, and the condition below it".to_string()
@@ -136,10 +136,10 @@ fn what_to_write(kind: &ClaimKind, tree: &Tree) -> String {
             "write what must happen and, if there is a condition, `when …` above it".to_string()
         }
         ClaimKind::Never(never) => {
-            let does = never.word();
+            let keyword = never.word();
             format!(
-                "write which value never {does}, indented, or name a register: \
-                 `never {does} acceptor.highest`"
+                "write which value never {keyword}, indented, or name a register: \
+                 `never {keyword} acceptor.highest`"
             )
         }
     }
@@ -160,8 +160,8 @@ fn joined(lines: &[&str], may_have_condition: bool) -> String {
 
 /// Consumes the word `always`, unless that is the name of the claim.
 fn is_always(line: &mut Cursor<'_>) -> bool {
-    let here = line.here().end;
-    let rest = line.reader.source.text[here..]
+    let token_end = line.here().end;
+    let rest = line.reader.source.text[token_end..]
         .lines()
         .next()
         .unwrap_or_default()
@@ -188,13 +188,13 @@ fn never(line: &mut Cursor<'_>) -> Read<Never> {
 /// Parses `never decreases acceptor.highest`, from the name of the register on.
 fn of_register(kind: ClaimKind, role: &Named, line: &mut Cursor<'_>) -> Read<ClaimNode> {
     let register = line.name("a register")?;
-    let of = ExprNode {
+    let owner = ExprNode {
         kind: ExprKind::Name(role.text.clone()),
         range: role.range.clone(),
     };
     let range = role.range.start..register.range.end;
     let condition = ExprNode {
-        kind: ExprKind::Field(Box::new(of), register),
+        kind: ExprKind::Field(Box::new(owner), register),
         range,
     };
     let (members, when, say) = (Vec::new(), None, None);
@@ -234,10 +234,10 @@ fn spoken<'n>(
 
 /// Parses the rest of a line as a condition.
 fn claimed(line: &mut Cursor<'_>, node: &Node) -> Read<ExprNode> {
-    let claimed = expression(line)?;
+    let condition = expression(line)?;
     line.finish();
     childless(line.reader, node);
-    Ok(claimed)
+    Ok(condition)
 }
 
 fn words(line: &mut Cursor<'_>) -> Read<String> {

@@ -65,8 +65,8 @@ impl<'a> Cursor<'a> {
         message: impl Into<String>,
         help: impl Into<Help>,
     ) -> Unreadable {
-        let place = self.reader.place(range);
-        self.reader.mistake(&place, message, help)
+        let span = self.reader.place(range);
+        self.reader.mistake(&span, message, help)
     }
 
     /// Returns whether the next token is this word.
@@ -96,11 +96,11 @@ impl<'a> Cursor<'a> {
     /// Consumes this word or symbol and parses what follows it. Returns `None` if it is not next.
     pub fn after<T>(
         &mut self,
-        sign: &str,
-        read: impl FnOnce(&mut Self) -> Read<T>,
+        prefix: &str,
+        parse: impl FnOnce(&mut Self) -> Read<T>,
     ) -> Read<Option<T>> {
-        if self.word(sign) || self.symbol(sign) {
-            read(self).map(Some)
+        if self.word(prefix) || self.symbol(prefix) {
+            parse(self).map(Some)
         } else {
             Ok(None)
         }
@@ -124,9 +124,9 @@ impl<'a> Cursor<'a> {
     }
 
     /// Consumes a name, which must be next. `description` describes it in the error.
-    pub fn name(&mut self, what: &str) -> Read<Named> {
+    pub fn name(&mut self, description: &str) -> Read<Named> {
         let Some(Token::Name(text)) = self.peek() else {
-            return Err(self.expected(what));
+            return Err(self.expected(description));
         };
         let range = self.here();
         self.at += 1;
@@ -137,10 +137,10 @@ impl<'a> Cursor<'a> {
     }
 
     /// Consumes an integer, which must be next and may be negative.
-    pub fn number(&mut self, what: &str) -> Read<i32> {
+    pub fn number(&mut self, description: &str) -> Read<i32> {
         let is_negative = self.symbol("-");
         let Some(Token::Number(number)) = self.peek() else {
-            return Err(self.expected(what));
+            return Err(self.expected(description));
         };
         self.at += 1;
         Ok(if is_negative { -number } else { *number })
@@ -168,35 +168,35 @@ impl<'a> Cursor<'a> {
     pub fn list<T>(
         &mut self,
         close: &str,
-        mut read: impl FnMut(&mut Self) -> Read<T>,
+        mut parse_item: impl FnMut(&mut Self) -> Read<T>,
     ) -> Read<Vec<T>> {
-        let mut all = Vec::new();
+        let mut items = Vec::new();
         while !self.symbol(close) {
-            if !all.is_empty() {
+            if !items.is_empty() {
                 self.must(",")?;
             }
-            all.push(read(self)?);
+            items.push(parse_item(self)?);
         }
-        Ok(all)
+        Ok(items)
     }
 
     /// Reports that something else was expected here. An invalid token has been reported already.
-    pub fn expected(&self, what: &str) -> Unreadable {
+    pub fn expected(&self, description: &str) -> Unreadable {
         let range = self.here();
         let Some(next) = self.peek() else {
-            let message = format!("expected {what}, but the line ends");
+            let message = format!("expected {description}, but the line ends");
             return self.mistake(range, message, REFERENCE);
         };
         if let Token::Mistaken(_) = next {
             return Unreadable;
         }
 
-        let written = &self.reader.source.text[range.clone()];
-        let message = format!("expected {what}, not `{written}`");
-        let before = self.lexemes[..self.at].last().map(|lexeme| &lexeme.token);
+        let found = &self.reader.source.text[range.clone()];
+        let message = format!("expected {description}, not `{found}`");
+        let previous = self.lexemes[..self.at].last().map(|lexeme| &lexeme.token);
         let is_last = self.at + 1 == self.lexemes.len();
-        let habit = habit_behind(before, next, is_last);
-        self.mistake(range, message, habit.unwrap_or(REFERENCE.to_string()))
+        let help = habit_behind(previous, next, is_last);
+        self.mistake(range, message, help.unwrap_or(REFERENCE.to_string()))
     }
 
     /// Reports a line that begins with the unknown word `word`.
@@ -228,12 +228,12 @@ const REFERENCE: &str = "`synod help language` prints the language reference";
 
 /// Returns help if the unexpected token `found` looks like syntax from another language.
 /// `ends_line` says whether it is the last token of its line.
-fn habit_behind(before: Option<&Token>, found: &Token, ends: bool) -> Option<String> {
-    match (before, found) {
+fn habit_behind(previous: Option<&Token>, found: &Token, ends_line: bool) -> Option<String> {
+    match (previous, found) {
         (_, Token::Name(word)) if matches!(word.as_str(), "then" | "do" | "begin") => {
             Some(foreign_syntax::INDENT.to_string())
         }
-        (_, Token::Symbol(":")) if ends => Some(foreign_syntax::INDENT.to_string()),
+        (_, Token::Symbol(":")) if ends_line => Some(foreign_syntax::INDENT.to_string()),
         (Some(Token::Number(number)), Token::Name(unit)) => {
             let number = number.checked_mul(foreign_syntax::milliseconds(unit)?)?;
             Some(format!("times are in milliseconds: write `{number}`"))
@@ -243,8 +243,8 @@ fn habit_behind(before: Option<&Token>, found: &Token, ends: bool) -> Option<Str
 }
 
 /// Parses names separated by commas, up to the closing bracket. The opening one has been consumed.
-pub fn names(line: &mut Cursor<'_>, what: &str) -> Read<Vec<Named>> {
-    line.list(")", |line| line.name(what))
+pub fn names(line: &mut Cursor<'_>, description: &str) -> Read<Vec<Named>> {
+    line.list(")", |line| line.name(description))
 }
 
 /// Returns a cursor at the beginning of a line.
@@ -255,8 +255,8 @@ pub fn line<'a>(reader: &'a Reader, node: &'a Node) -> Cursor<'a> {
 /// Reports lines that are indented below a line that cannot have any.
 pub fn childless(reader: &Reader, node: &Node) {
     if let Some(child) = node.children.first() {
-        let place = reader.place(child.range.clone());
+        let span = reader.place(child.range.clone());
         let message = "the line above cannot have indented lines below it";
-        reader.mistake(&place, message, "indent it like the line above");
+        reader.mistake(&span, message, "indent it like the line above");
     }
 }

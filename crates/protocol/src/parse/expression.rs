@@ -35,9 +35,9 @@ fn choice(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
     let depth = deeper(cursor, depth)?;
     let condition = implication(cursor, depth)?;
     cursor.must_word("else")?;
-    let other = choice(cursor, depth)?;
+    let otherwise = choice(cursor, depth)?;
 
-    let kind = ExprKind::Either(Box::new(condition), Box::new(first), Box::new(other));
+    let kind = ExprKind::Either(Box::new(condition), Box::new(first), Box::new(otherwise));
     Ok(node(cursor, start, kind))
 }
 
@@ -49,12 +49,12 @@ fn implication(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
         return Ok(left);
     }
 
-    let unless = ExprNode {
+    let negated = ExprNode {
         range: left.range.clone(),
         kind: ExprKind::Not(Box::new(left)),
     };
     let right = implication(cursor, deeper(cursor, depth)?)?;
-    let kind = ExprKind::Binary(Operator::Or, Box::new(unless), Box::new(right));
+    let kind = ExprKind::Binary(Operator::Or, Box::new(negated), Box::new(right));
     Ok(node(cursor, start, kind))
 }
 
@@ -84,14 +84,14 @@ const COMPARING: usize = 2;
 const ADDING: usize = 3;
 
 /// Parses a left-associative chain of the operators at this precedence level.
-fn level(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> {
-    let Some(operators) = LEVELS.get(nth) else {
+fn level(cursor: &mut Cursor<'_>, precedence: usize, depth: usize) -> Read<ExprNode> {
+    let Some(operators) = LEVELS.get(precedence) else {
         return unary(cursor, depth);
     };
 
     let start = cursor.here().start;
-    let mut left = joined(cursor, nth, depth)?;
-    let mut links = depth;
+    let mut left = joined(cursor, precedence, depth)?;
+    let mut chain_depth = depth;
     let next = |cursor: &mut Cursor<'_>| {
         operators
             .iter()
@@ -99,13 +99,13 @@ fn level(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> {
     };
     while let Some((_, operator)) = next(cursor) {
         // A chain is parsed in a loop, but each operator makes the tree one level deeper.
-        links = deeper(cursor, links)?;
-        let right = joined(cursor, nth, depth)?;
+        chain_depth = deeper(cursor, chain_depth)?;
+        let right = joined(cursor, precedence, depth)?;
         let kind = ExprKind::Binary(*operator, Box::new(left), Box::new(right));
         left = node(cursor, start, kind);
 
         // `a < b < c` has no meaning.
-        if nth == COMPARING {
+        if precedence == COMPARING {
             break;
         }
     }
@@ -113,25 +113,25 @@ fn level(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> {
 }
 
 /// Parses one operand at a precedence level. Operands of `and` may begin with `not`.
-fn joined(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> {
-    if nth == JOINING && cursor.at_word("not") {
+fn joined(cursor: &mut Cursor<'_>, precedence: usize, depth: usize) -> Read<ExprNode> {
+    if precedence == JOINING && cursor.at_word("not") {
         negation(cursor, depth)
     } else {
-        tighter(cursor, nth, depth)
+        tighter(cursor, precedence, depth)
     }
 }
 
 /// Parses an expression that binds tighter than a precedence level. Operands of comparisons may be
 /// of the form `log from 2`.
-fn tighter(cursor: &mut Cursor<'_>, nth: usize, depth: usize) -> Read<ExprNode> {
+fn tighter(cursor: &mut Cursor<'_>, precedence: usize, depth: usize) -> Read<ExprNode> {
     let start = cursor.here().start;
-    let value = level(cursor, nth + 1, depth)?;
-    if nth != COMPARING || !cursor.word("from") {
+    let value = level(cursor, precedence + 1, depth)?;
+    if precedence != COMPARING || !cursor.word("from") {
         return Ok(value);
     }
 
-    let at = level(cursor, ADDING, deeper(cursor, depth)?)?;
-    let kind = ExprKind::From(Box::new(value), Box::new(at));
+    let index = level(cursor, ADDING, deeper(cursor, depth)?)?;
+    let kind = ExprKind::From(Box::new(value), Box::new(index));
     Ok(node(cursor, start, kind))
 }
 
@@ -162,11 +162,11 @@ pub fn choices(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
         return Ok(first);
     }
 
-    let mut all = vec![first];
+    let mut alternatives = vec![first];
     while cursor.word("or") {
-        all.push(level(cursor, ADDING, depth)?);
+        alternatives.push(level(cursor, ADDING, depth)?);
     }
-    Ok(node(cursor, start, ExprKind::List(all)))
+    Ok(node(cursor, start, ExprKind::List(alternatives)))
 }
 
 /// Parses `not …`. It binds more loosely than a comparison: `not a = b` is `not (a = b)`.
@@ -195,19 +195,19 @@ fn unary(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprNode> {
 
     let kind = simple(cursor, depth)?;
     let mut value = node(cursor, start, kind);
-    let mut links = depth;
+    let mut chain_depth = depth;
     loop {
-        let whole = Box::new(value);
+        let base = Box::new(value);
         let kind = if cursor.symbol("[") {
-            let at = choice(cursor, depth)?;
+            let index = choice(cursor, depth)?;
             cursor.must("]")?;
-            ExprKind::Item(whole, Box::new(at))
+            ExprKind::Item(base, Box::new(index))
         } else if cursor.symbol(".") {
-            ExprKind::Field(whole, cursor.name("the name of a register or a field")?)
+            ExprKind::Field(base, cursor.name("the name of a register or a field")?)
         } else {
-            return Ok(*whole);
+            return Ok(*base);
         };
-        links = deeper(cursor, links)?;
+        chain_depth = deeper(cursor, chain_depth)?;
         value = node(cursor, start, kind);
     }
 }
@@ -225,9 +225,9 @@ fn simple(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprKind> {
         if !is_about_each(cursor, "}") {
             return Ok(ExprKind::Set(values(cursor, "}", depth)?));
         }
-        let those = each_of(cursor, Each::Filter, depth)?;
+        let filter = each_of(cursor, Each::Filter, depth)?;
         cursor.must("}")?;
-        return Ok(those);
+        return Ok(filter);
     }
     if let Some(Token::Name(_)) = cursor.peek() {
         return named(cursor, depth);
@@ -271,16 +271,16 @@ fn named(cursor: &mut Cursor<'_>, depth: usize) -> Read<ExprKind> {
 }
 
 /// Parses `a in queue by number(a))`: the member for which a number is smallest, or largest.
-fn one_of(cursor: &mut Cursor<'_>, which: Each, depth: usize) -> Read<ExprKind> {
+fn one_of(cursor: &mut Cursor<'_>, quantifier: Each, depth: usize) -> Read<ExprKind> {
     let member = cursor.name("a name for each of them")?;
     cursor.must_word("in")?;
-    let all = domain(cursor, depth)?;
+    let collection = domain(cursor, depth)?;
     cursor.must_word("by")?;
     let body = choice(cursor, deeper(cursor, depth)?)?;
     cursor.must(")")?;
 
-    let members = vec![(vec![member], all)];
-    Ok(ExprKind::Each(which, members, Box::new(body)))
+    let members = vec![(vec![member], collection)];
+    Ok(ExprKind::Each(quantifier, members, Box::new(body)))
 }
 
 /// Looks ahead for a pattern like `vote(v) from a under way`, and returns the text after it.
@@ -288,9 +288,10 @@ fn after_message<'c>(cursor: &'c Cursor<'_>) -> Option<&'c str> {
     let (message, rest) = rest_of_line(cursor).split_once(" under way")?;
     // Until `under way`, a pattern looks like a call, and the words may also belong to a pattern
     // further right. So everything before them must fit into one pattern.
-    let is_part = |sign: char| sign.is_alphanumeric() || "_(), ".contains(sign);
-    let is_whole = message.matches('(').count() == message.matches(')').count();
-    (message.chars().all(is_part) && is_whole && !message.contains(" in ")).then_some(rest)
+    let is_pattern_char = |sign: char| sign.is_alphanumeric() || "_(), ".contains(sign);
+    let is_balanced = message.matches('(').count() == message.matches(')').count();
+    (message.chars().all(is_pattern_char) && is_balanced && !message.contains(" in "))
+        .then_some(rest)
 }
 
 fn rest_of_line<'c>(cursor: &'c Cursor<'_>) -> &'c str {
@@ -323,10 +324,10 @@ fn is_about_each(cursor: &Cursor<'_>, close: &str) -> bool {
     }
 
     let line = rest_of_line(cursor);
-    let (Some(within), Some(colon)) = (line.find(" in "), line.find(':')) else {
+    let (Some(in_offset), Some(colon)) = (line.find(" in "), line.find(':')) else {
         return false;
     };
-    within < colon && line.find(close).is_none_or(|close| within < close)
+    in_offset < colon && line.find(close).is_none_or(|close| in_offset < close)
 }
 
 /// Looks ahead for a loop variable: `first(a in queue by …)` has one, and `first(queue)` has none.
@@ -339,17 +340,17 @@ fn is_about_one(cursor: &Cursor<'_>) -> bool {
         .all(|sign| sign.is_alphanumeric() || sign == '_')
 }
 
-fn each_of(cursor: &mut Cursor<'_>, of: Each, depth: usize) -> Read<ExprKind> {
-    let all = each(cursor, depth)?;
+fn each_of(cursor: &mut Cursor<'_>, quantifier: Each, depth: usize) -> Read<ExprKind> {
+    let bindings = each(cursor, depth)?;
     cursor.must(":")?;
     let body = choice(cursor, deeper(cursor, depth)?)?;
-    Ok(ExprKind::Each(of, all, Box::new(body)))
+    Ok(ExprKind::Each(quantifier, bindings, Box::new(body)))
 }
 
 /// Parses loop variables with their sets or lists: `a, b in votes, i in 1 to 3`. A pattern binds
 /// its own names: `vote(v) from a under way`.
 pub fn each(cursor: &mut Cursor<'_>, depth: usize) -> Read<Vec<(Vec<Named>, ExprNode)>> {
-    let mut all = Vec::new();
+    let mut bindings = Vec::new();
     loop {
         let mut names = Vec::new();
         if after_message(cursor).is_none() {
@@ -360,9 +361,9 @@ pub fn each(cursor: &mut Cursor<'_>, depth: usize) -> Read<Vec<(Vec<Named>, Expr
             cursor.must_word("in")?;
         }
 
-        all.push((names, domain(cursor, depth)?));
+        bindings.push((names, domain(cursor, depth)?));
         if !cursor.symbol(",") {
-            return Ok(all);
+            return Ok(bindings);
         }
     }
 }
@@ -385,30 +386,30 @@ fn deeper(cursor: &Cursor<'_>, depth: usize) -> Read<usize> {
 
 /// Parses a string literal, with the values between `{` and `}`.
 pub fn text(cursor: &mut Cursor<'_>) -> Read<Text> {
-    let Some(Token::Text(written)) = cursor.peek() else {
+    let Some(Token::Text(content)) = cursor.peek() else {
         return Err(cursor.expected("a text in double quotes"));
     };
     let range = cursor.here();
     cursor.next();
 
     let mut parts = Vec::new();
-    let mut rest = 0;
-    while let Some(open) = written[rest..].find(['{', '}']).map(|open| rest + open) {
+    let mut offset = 0;
+    while let Some(open) = content[offset..].find(['{', '}']).map(|open| offset + open) {
         // `content` begins one byte into `range`, after the opening quote.
         let start = range.start + 1 + open;
 
-        let close = written[open..].find('}').map(|close| open + close);
-        let (true, Some(close)) = (written[open..].starts_with('{'), close) else {
+        let close = content[open..].find('}').map(|close| open + close);
+        let (true, Some(close)) = (content[open..].starts_with('{'), close) else {
             let help = "values in a text are written between `{` and `}`";
             return Err(cursor.mistake(start..start + 1, "unmatched bracket", help));
         };
 
-        parts.push(TextPartNode::Words(written[rest..open].to_string()));
+        parts.push(TextPartNode::Words(content[offset..open].to_string()));
         let inside = start + 1..range.start + 1 + close;
         parts.push(TextPartNode::Value(value(cursor, inside)?));
-        rest = close + 1;
+        offset = close + 1;
     }
-    parts.push(TextPartNode::Words(written[rest..].to_string()));
+    parts.push(TextPartNode::Words(content[offset..].to_string()));
 
     parts.retain(|part| !matches!(part, TextPartNode::Words(words) if words.is_empty()));
     Ok(Text { parts, range })

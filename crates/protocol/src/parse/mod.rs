@@ -66,7 +66,7 @@ pub fn lines_at_margin() -> impl Iterator<Item = &'static str> + Clone {
 
 fn item(reader: &Reader, node: &Node, tree: &mut Tree) -> Read<()> {
     let mut line = cursor::line(reader, node);
-    let here = line.here();
+    let keyword_range = line.here();
     let word = match line.next().map(|lexeme| &lexeme.token) {
         Some(Token::Name(word)) => word.as_str(),
         Some(Token::Mistaken(_)) => return Err(Unreadable),
@@ -105,19 +105,19 @@ fn item(reader: &Reader, node: &Node, tree: &mut Tree) -> Read<()> {
         }
 
         _ if claims::WORDS.contains(&word) => return claims::claim(word, line, node, tree),
-        "outcome" => outcome(&mut line, here, tree)?,
-        "channels" => channels(&mut line, here, tree)?,
+        "outcome" => outcome(&mut line, keyword_range, tree)?,
+        "channels" => channels(&mut line, keyword_range, tree)?,
         "search" => tree.searches.push(search(&mut line)?),
 
         _ => {
-            let begins = Named {
-                text: reader.source.text[here.clone()].to_string(),
-                range: here,
+            let first_word = Named {
+                text: reader.source.text[keyword_range.clone()].to_string(),
+                range: keyword_range,
             };
 
-            let message = format!("a line cannot start with `{}` here", begins.text);
-            let help = suggest::remedy(&begins.text, lines_at_margin());
-            return Err(line.unknown_line(&begins, message, help));
+            let message = format!("a line cannot start with `{}` here", first_word.text);
+            let help = suggest::remedy(&first_word.text, lines_at_margin());
+            return Err(line.unknown_line(&first_word, message, help));
         }
     }
 
@@ -127,26 +127,29 @@ fn item(reader: &Reader, node: &Node, tree: &mut Tree) -> Read<()> {
 }
 
 /// Parses `outcome learner.request`, after the keyword.
-fn outcome(line: &mut Cursor<'_>, here: Range<usize>, tree: &mut Tree) -> Read<()> {
+fn outcome(line: &mut Cursor<'_>, keyword_range: Range<usize>, tree: &mut Tree) -> Read<()> {
     let role = line.name("a role")?;
     line.must(".")?;
     let outcome = (role, line.name("a register")?);
 
     if let Some((first, _)) = &tree.outcome {
-        let again = Diagnostic::mistake(line.reader.place(here), "there can be only one `outcome`");
-        twice(line.reader, again, first.range.clone(), "keep one of them");
+        let error = Diagnostic::mistake(
+            line.reader.place(keyword_range),
+            "there can be only one `outcome`",
+        );
+        twice(line.reader, error, first.range.clone(), "keep one of them");
     }
     tree.outcome.get_or_insert(outcome);
     Ok(())
 }
 
 /// Reports a repeated line, and points to its first occurrence.
-fn twice(reader: &Reader, again: Diagnostic, first: Range<usize>, help: &str) {
-    reader.report(again.also(reader.place(first), "first here").help(help));
+fn twice(reader: &Reader, error: Diagnostic, first: Range<usize>, help: &str) {
+    reader.report(error.also(reader.place(first), "first here").help(help));
 }
 
 /// Parses `channels keep order @label` or `channels lose nothing`, after the keyword.
-fn channels(line: &mut Cursor<'_>, here: Range<usize>, tree: &mut Tree) -> Read<()> {
+fn channels(line: &mut Cursor<'_>, keyword_range: Range<usize>, tree: &mut Tree) -> Read<()> {
     let keeps_order = line.word("keep");
     if keeps_order {
         line.must_word("order")?;
@@ -156,7 +159,7 @@ fn channels(line: &mut Cursor<'_>, here: Range<usize>, tree: &mut Tree) -> Read<
         return Err(line.expected("`keep order` or `lose nothing`"));
     }
 
-    let range = line.since(here.start);
+    let range = line.since(keyword_range.start);
     let first = if keeps_order {
         tree.keeps_order.as_ref().map(|(first, _)| first)
     } else {
@@ -164,9 +167,9 @@ fn channels(line: &mut Cursor<'_>, here: Range<usize>, tree: &mut Tree) -> Read<
     };
 
     if let Some(first) = first {
-        let place = line.reader.place(range.clone());
-        let again = Diagnostic::mistake(place, "this line appears twice");
-        twice(line.reader, again, first.clone(), "remove one of them");
+        let span = line.reader.place(range.clone());
+        let error = Diagnostic::mistake(span, "this line appears twice");
+        twice(line.reader, error, first.clone(), "remove one of them");
     }
 
     if keeps_order {
@@ -260,14 +263,14 @@ struct FirstValue {
 
 fn first_value(line: &mut Cursor<'_>) -> Read<FirstValue> {
     // `any` can also be one of the words: `any or other`.
-    let is_open = !is_words(line) && line.word("any");
-    if is_open {
+    let is_any_of = !is_words(line) && line.word("any");
+    if is_any_of {
         line.must_word("of")?;
     }
 
-    let may_be_numbers = is_open && matches!(line.peek(), Some(Token::Number(_)));
+    let may_be_numbers = is_any_of && matches!(line.peek(), Some(Token::Number(_)));
     if is_words(line) && !may_be_numbers {
-        let begins = line.here().start;
+        let start = line.here().start;
         let mut words = vec![line.name("a word")?];
         while line.word("or") {
             words.push(line.name("a word")?);
@@ -275,24 +278,24 @@ fn first_value(line: &mut Cursor<'_>) -> Read<FirstValue> {
 
         let all = ExprNode {
             kind: ExprKind::List(words.iter().map(expression::reference).collect()),
-            range: line.since(begins),
+            range: line.since(start),
         };
 
         return Ok(FirstValue {
             first: expression::reference(&words[0]),
-            any_of: is_open.then_some(all),
+            any_of: is_any_of.then_some(all),
             words,
         });
     }
 
-    let first = if is_open {
+    let first = if is_any_of {
         choices(line, 0)?
     } else {
         expression(line)?
     };
 
     Ok(FirstValue {
-        any_of: is_open.then(|| first.clone()),
+        any_of: is_any_of.then(|| first.clone()),
         first,
         words: Vec::new(),
     })
@@ -360,25 +363,25 @@ fn runs(line: &mut Cursor<'_>) -> Read<Runs<i32>> {
 fn covered(line: &mut Cursor<'_>, search: &mut SearchNode) -> Read<()> {
     if let Some(Token::Number(count)) = line.peek() {
         line.next();
-        let what = line.name("a role")?;
+        let noun = line.name("a role")?;
 
-        if MESSAGES.contains(&what.text.as_str()) && line.word("per") {
+        if MESSAGES.contains(&noun.text.as_str()) && line.word("per") {
             line.must_word("channel")?;
             search.per_channel = Some(*count);
         } else {
-            search.cast.push((*count, what));
+            search.cast.push((*count, noun));
         }
         return Ok(());
     }
 
-    for (word, is_covered) in [
+    for (word, is_enabled) in [
         ("crashes", &mut search.crashes),
         ("duplicates", &mut search.duplicates),
         ("losses", &mut search.losses),
         ("partitions", &mut search.partitions),
     ] {
         if line.word(word) {
-            *is_covered = true;
+            *is_enabled = true;
             return Ok(());
         }
     }

@@ -110,9 +110,9 @@ fn duration(line: &mut Cursor<'_>) -> Read<Duration> {
 fn parameter(line: &mut Cursor<'_>) -> Read<(Named, ExprNode)> {
     let name = line.name("a name for what is chosen")?;
     line.must_word("in")?;
-    let all = domain(line, 0)?;
+    let values = domain(line, 0)?;
     line.must(")")?;
-    Ok((name, all))
+    Ok((name, values))
 }
 
 fn on(line: &mut Cursor<'_>) -> Read<RuleHead> {
@@ -150,21 +150,21 @@ fn guard(line: &mut Cursor<'_>) -> Read<GuardNode> {
 }
 
 fn block(parent: &Cursor<'_>, nodes: &[Node]) -> Vec<StatementNode> {
-    let mut all: Vec<StatementNode> = Vec::new();
+    let mut statements: Vec<StatementNode> = Vec::new();
     for node in nodes {
         let mut line = cursor::line(parent.reader, node);
         if line.word("else") {
-            otherwise(&line, node, &mut all);
+            otherwise(&line, node, &mut statements);
         } else if let Ok(statement) = statement(line, node) {
-            all.push(statement);
+            statements.push(statement);
         }
     }
-    all
+    statements
 }
 
 /// Parses an `else` or `else if …`, and attaches it to the `if` before it.
-fn otherwise(line: &Cursor<'_>, node: &Node, all: &mut [StatementNode]) {
-    let inside = if line.at_word("if") {
+fn otherwise(line: &Cursor<'_>, node: &Node, statements: &mut [StatementNode]) {
+    let body = if line.at_word("if") {
         let rest = Cursor::new(line.reader, &node.lexemes[1..], node.range.end);
         statement(rest, node).into_iter().collect()
     } else {
@@ -173,15 +173,15 @@ fn otherwise(line: &Cursor<'_>, node: &Node, all: &mut [StatementNode]) {
     };
 
     // `else` belongs to the last `if` of a chain.
-    let mut last = all.last_mut().map(|statement| &mut statement.kind);
+    let mut last = statements.last_mut().map(|statement| &mut statement.kind);
     loop {
         match last {
-            Some(StatementKind::If(_, _, other)) if other.is_empty() => {
-                *other = inside;
+            Some(StatementKind::If(_, _, else_block)) if else_block.is_empty() => {
+                *else_block = body;
                 return;
             }
-            Some(StatementKind::If(_, _, other)) => {
-                last = other.last_mut().map(|statement| &mut statement.kind);
+            Some(StatementKind::If(_, _, else_block)) => {
+                last = else_block.last_mut().map(|statement| &mut statement.kind);
             }
             _ => break,
         }
@@ -207,8 +207,8 @@ fn statement(mut line: Cursor<'_>, node: &Node) -> Read<StatementNode> {
     line.finish();
 
     match &mut kind {
-        StatementKind::If(_, inside, _) | StatementKind::For(_, _, inside) => {
-            *inside = block(&line, &node.children);
+        StatementKind::If(_, body, _) | StatementKind::For(_, _, body) => {
+            *body = block(&line, &node.children);
         }
         _ => childless(line.reader, node),
     }
@@ -265,11 +265,11 @@ fn simple(line: &mut Cursor<'_>) -> Read<StatementKind> {
     }
 
     let register = line.name("a statement")?;
-    let at = place(line)?;
+    let key = place(line)?;
     if !line.symbol("=") {
         return Err(undone(line, &register));
     }
-    let target = Target { register, at };
+    let target = Target { register, at: key };
     Ok(StatementKind::Set(target, expression(line)?))
 }
 
@@ -316,9 +316,9 @@ fn target(line: &mut Cursor<'_>) -> Read<Target> {
 /// Parses the `[key]` after a register, if it is there.
 fn place(line: &mut Cursor<'_>) -> Read<Option<ExprNode>> {
     line.after("[", |line| {
-        let at = expression(line)?;
+        let key = expression(line)?;
         line.must("]")?;
-        Ok(at)
+        Ok(key)
     })
 }
 

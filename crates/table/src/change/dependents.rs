@@ -47,11 +47,11 @@ impl Block {
     }
 
     pub fn overlaps(&self, other: &Block) -> bool {
-        let meet = |one: &RangeInclusive<u32>, other: &RangeInclusive<u32>| {
+        let intersect = |one: &RangeInclusive<u32>, other: &RangeInclusive<u32>| {
             one.start() <= other.end() && other.start() <= one.end()
         };
-        meet(&self.rows, &other.rows)
-            && meet(&self.columns, &other.columns)
+        intersect(&self.rows, &other.rows)
+            && intersect(&self.columns, &other.columns)
             && self.sheet == other.sheet
     }
 }
@@ -60,18 +60,18 @@ impl Block {
 pub fn find(package: &mut Package<'_>, mut changed: Vec<Block>) -> Result<Vec<Formula>, ReadError> {
     let sheets = package.sheets()?;
     let names = names(package, &sheets)?;
-    let mut others = Vec::new();
+    let mut remaining = Vec::new();
     for (sheet, path) in &sheets {
         let text = package.text(path)?;
-        others.extend(formulas(&parse(path, &text)?, sheet, path, &names));
+        remaining.extend(formulas(&parse(path, &text)?, sheet, path, &names));
     }
 
     // Each formula leaves `remaining` when it is found, so this ends even with circular references.
     let mut dependents = Vec::new();
-    while let Some(block) = changed.pop() {
-        let found = others.extract_if(.., |formula| {
+    while let Some(range) = changed.pop() {
+        let found = remaining.extract_if(.., |formula| {
             let inputs = formula.inputs.as_ref();
-            inputs.is_none_or(|inputs| inputs.iter().any(|input| input.overlaps(&block)))
+            inputs.is_none_or(|inputs| inputs.iter().any(|input| input.overlaps(&range)))
         });
         for formula in found {
             changed.push(formula.results.clone());
@@ -149,39 +149,39 @@ fn formulas(document: &Document<'_>, sheet: &str, path: &str, names: &Names) -> 
 
 /// Returns the cells that the formula in `own_cell` fills. For an array formula, `ref` is that
 /// range. For a shared formula, it only says which cells share it.
-fn results(formula: Node<'_, '_>, own: Block) -> Block {
+fn results(formula: Node<'_, '_>, own_cell: Block) -> Block {
     let area = formula.attribute("ref").and_then(Area::parse);
     match area.filter(|_| formula.attribute("t") != Some("shared")) {
-        Some(area) => Block::new(&own.sheet, area.rows(), area.columns()),
-        None => own,
+        Some(area) => Block::new(&own_cell.sheet, area.rows(), area.columns()),
+        None => own_cell,
     }
 }
 
 /// Resolves the references of a formula to ranges. Returns `None` if it could read any cell.
 fn inputs(
     references: &[Reference],
-    own: &Block,
+    formula_range: &Block,
     names: &Names,
     depth: usize,
 ) -> Option<Vec<Block>> {
-    let mut blocks = Vec::new();
+    let mut ranges = Vec::new();
     for reference in references {
         match reference {
             Reference::Cells { sheet, area, .. } => {
-                let sheet = sheet.as_ref().unwrap_or(&own.sheet);
-                blocks.push(Block::new(sheet, area.rows(), area.columns()));
+                let sheet = sheet.as_ref().unwrap_or(&formula_range.sheet);
+                ranges.push(Block::new(sheet, area.rows(), area.columns()));
             }
             Reference::Name { name, is_own_row } if depth < DEPTH_MAX => {
-                let meaning = names.get(name).map_or(&[][..], Vec::as_slice);
-                for mut block in inputs(meaning, own, names, depth + 1)? {
+                let definition = names.get(name).map_or(&[][..], Vec::as_slice);
+                for mut range in inputs(definition, formula_range, names, depth + 1)? {
                     if *is_own_row {
-                        block.rows = own.rows.clone();
+                        range.rows = formula_range.rows.clone();
                     }
-                    blocks.push(block);
+                    ranges.push(range);
                 }
             }
             Reference::Name { .. } | Reference::Unknown => return None,
         }
     }
-    Some(blocks)
+    Some(ranges)
 }

@@ -6,23 +6,23 @@ use super::xml::{Edits, attribute, children, edited, escaped};
 use roxmltree::Document;
 
 /// Renames a column in the XML of a table part, which repeats the names in the header cells.
-pub fn rename_column(text: &str, old: &str, name: &str) -> String {
-    let Ok(document) = Document::parse(text) else {
-        return text.to_string();
+pub fn rename_column(table_xml: &str, old_name: &str, new_name: &str) -> String {
+    let Ok(document) = Document::parse(table_xml) else {
+        return table_xml.to_string();
     };
     let columns = document.descendants().filter(|node| {
-        node.tag_name().name() == "tableColumn" && node.attribute("name") == Some(old)
+        node.tag_name().name() == "tableColumn" && node.attribute("name") == Some(old_name)
     });
-    let edits = columns.filter_map(|column| attribute(column, "name", name));
-    edited(text, 0..text.len(), edits.collect())
+    let edits = columns.filter_map(|column| attribute(column, "name", new_name));
+    edited(table_xml, 0..table_xml.len(), edits.collect())
 }
 
 /// Extends each table or filter in `xml` by a new column, if the new header cell is directly to its
 /// right. Otherwise sorting would separate the new cells from their rows. `header_row` and `column`
 /// are 1-based.
-pub fn add_column(text: &str, row: u32, column: u32, name: &str) -> String {
-    let Ok(document) = Document::parse(text) else {
-        return text.to_string();
+pub fn add_column(xml: &str, header_row: u32, column: u32, name: &str) -> String {
+    let Ok(document) = Document::parse(xml) else {
+        return xml.to_string();
     };
 
     let mut edits = Edits::new();
@@ -32,8 +32,9 @@ pub fn add_column(text: &str, row: u32, column: u32, name: &str) -> String {
             .attribute("ref")
             .filter(|_| is_list)
             .and_then(Area::parse);
-        let is_beside = |it: &Area| *it.rows().start() == row && *it.columns().end() + 1 == column;
-        let Some(mut area) = area.filter(is_beside) else {
+        let is_adjacent =
+            |it: &Area| *it.rows().start() == header_row && *it.columns().end() + 1 == column;
+        let Some(mut area) = area.filter(is_adjacent) else {
             continue;
         };
         if let Some(last) = &mut area.last.column {
@@ -49,11 +50,11 @@ pub fn add_column(text: &str, row: u32, column: u32, name: &str) -> String {
                 .filter_map(|it| it.attribute("id")?.parse().ok());
             let id = ids.max().unwrap_or(0_u64).saturating_add(1);
 
-            let (tag, end) = (shift::name(text, *last), last.range().end);
+            let (tag, end) = (shift::name(xml, *last), last.range().end);
             let new = format!("<{tag} id=\"{id}\" name=\"{}\"/>", escaped(name));
             edits.push((end..end, new));
             edits.extend(attribute(list, "count", &(columns.len() + 1).to_string()));
         }
     }
-    edited(text, 0..text.len(), edits)
+    edited(xml, 0..xml.len(), edits)
 }

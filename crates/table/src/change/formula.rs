@@ -72,10 +72,12 @@ impl Area {
     }
 
     /// Returns the range that this one becomes when its formula is copied by this offset.
-    pub fn copied(mut self, down: i64, right: i64) -> Area {
+    pub fn copied(mut self, row_offset: i64, column_offset: i64) -> Area {
         for corner in [&mut self.first, &mut self.last] {
-            corner.row = corner.row.map(|row| row.copied(down, ROWS_MAX));
-            corner.column = corner.column.map(|it| it.copied(right, COLUMNS_MAX));
+            corner.row = corner.row.map(|row| row.copied(row_offset, ROWS_MAX));
+            corner.column = corner
+                .column
+                .map(|column| column.copied(column_offset, COLUMNS_MAX));
         }
         self
     }
@@ -102,7 +104,7 @@ impl fmt::Display for Area {
 
 impl Corner {
     fn parse(text: &str) -> Option<Corner> {
-        let rest = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
+        let rest = text.trim_end_matches(|ch: char| ch.is_ascii_digit());
         let digits = &text[rest.len()..];
         let (rest, row) = if digits.is_empty() {
             (rest, None)
@@ -116,8 +118,8 @@ impl Corner {
 
         let letters = rest.strip_prefix('$').unwrap_or(rest);
         // Columns count in base 26 with A = 1. Base 36 maps A to 10, and ignores case.
-        let number = letters.chars().try_fold(0_u32, |number, letter| {
-            let digit = letter.to_digit(36)?.checked_sub(10)?;
+        let number = letters.chars().try_fold(0_u32, |number, ch| {
+            let digit = ch.to_digit(36)?.checked_sub(10)?;
             number.checked_mul(26)?.checked_add(digit + 1)
         })?;
         let column = Some(Index::new(number, rest.starts_with('$'), COLUMNS_MAX)?);
@@ -127,13 +129,13 @@ impl Corner {
 
 impl fmt::Display for Corner {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let sign = |index: Index| if index.is_absolute { "$" } else { "" };
+        let dollar = |index: Index| if index.is_absolute { "$" } else { "" };
         if let Some(index) = self.column {
             let name = cell_name(1, index.number);
-            write!(out, "{}{}", sign(index), name.trim_end_matches('1'))?;
+            write!(out, "{}{}", dollar(index), name.trim_end_matches('1'))?;
         }
         match self.row {
-            Some(index) => write!(out, "{}{}", sign(index), index.number),
+            Some(index) => write!(out, "{}{}", dollar(index), index.number),
             None => Ok(()),
         }
     }
@@ -173,21 +175,21 @@ pub fn cell_name(row: u32, column: u32) -> String {
 pub fn references(formula: &str) -> Vec<Reference> {
     let mut references = Vec::new();
     let mut sheet = None;
-    let mut next = 0;
+    let mut offset = 0;
 
-    while next < formula.len() {
-        let span = next..next + token_length(&formula[next..]);
+    while offset < formula.len() {
+        let span = offset..offset + token_length(&formula[offset..]);
         let (token, after) = (&formula[span.clone()], &formula[span.end..]);
-        next = span.end;
+        offset = span.end;
 
         // A token before `!` is the sheet of the next reference, except in an error such as
         // `#REF!`.
         if after.starts_with('!') && !formula[..span.start].ends_with('#') {
             let quoted = token
                 .strip_prefix('\'')
-                .and_then(|it| it.strip_suffix('\''));
+                .and_then(|rest| rest.strip_suffix('\''));
             sheet = Some(quoted.unwrap_or(token).replace("''", "'"));
-            next += 1;
+            offset += 1;
         } else if let (sheet, true) = (sheet.take(), token.starts_with(is_in_word)) {
             references.extend(reference(token, after, sheet, span));
         }
@@ -220,14 +222,14 @@ fn reference(
     }
 
     let part = &after[..token_length(after)];
-    (!word.starts_with(|letter: char| letter.is_ascii_digit())).then(|| Reference::Name {
+    (!word.starts_with(|ch: char| ch.is_ascii_digit())).then(|| Reference::Name {
         name: word.to_lowercase(),
         is_own_row: part.starts_with("[[#This Row]") || part.starts_with("[@"),
     })
 }
 
-fn is_in_word(letter: char) -> bool {
-    letter.is_alphanumeric() || "$:_.\\".contains(letter)
+fn is_in_word(ch: char) -> bool {
+    ch.is_alphanumeric() || "$:_.\\".contains(ch)
 }
 
 /// Returns the length of the first token: a quoted string, a bracketed group, a word, or a single
@@ -237,23 +239,23 @@ fn token_length(text: &str) -> usize {
         return 0;
     };
     let mut depth = 0;
-    let mut letters = text.char_indices();
+    let mut chars = text.char_indices();
     let end = match first {
         // A doubled quote is an escape, so the string ends after an even number of quotes.
-        '"' | '\'' => letters.find(|(_, letter)| {
-            let is_over = depth > 0 && depth % 2 == 0 && *letter != first;
-            depth += i32::from(*letter == first);
+        '"' | '\'' => chars.find(|(_, ch)| {
+            let is_over = depth > 0 && depth % 2 == 0 && *ch != first;
+            depth += i32::from(*ch == first);
             is_over
         }),
-        '[' => letters.find(|(at, letter)| {
-            let is_over = *at > 0 && depth == 0;
-            depth += i32::from(*letter == '[') - i32::from(*letter == ']');
+        '[' => chars.find(|(offset, ch)| {
+            let is_over = *offset > 0 && depth == 0;
+            depth += i32::from(*ch == '[') - i32::from(*ch == ']');
             is_over
         }),
-        _ if is_in_word(first) => letters.find(|(_, letter)| !is_in_word(*letter)),
-        _ => letters.nth(1),
+        _ if is_in_word(first) => chars.find(|(_, ch)| !is_in_word(*ch)),
+        _ => chars.nth(1),
     };
-    end.map_or(text.len(), |(at, _)| at)
+    end.map_or(text.len(), |(offset, _)| offset)
 }
 
 #[cfg(test)]

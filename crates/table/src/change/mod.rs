@@ -107,13 +107,13 @@ pub fn changed(
             after: &after,
             change: &change,
         };
-        let written = if is_workbook(path) {
+        let new_bytes = if is_workbook(path) {
             workbook::written(&task)?
         } else {
             text::written(&task)
         };
-        if let Some(written) = written {
-            return Ok(written);
+        if let Some(new_bytes) = new_bytes {
+            return Ok(new_bytes);
         }
     }
 
@@ -135,8 +135,8 @@ struct Task<'a> {
 
 impl Task<'_> {
     /// Returns whether `candidate` parses to exactly the expected content.
-    fn is_done(&self, written: &[u8]) -> bool {
-        let table = read(self.path, written, self.columns);
+    fn is_done(&self, candidate: &[u8]) -> bool {
+        let table = read(self.path, candidate, self.columns);
         table.is_some_and(|table| Content::of(&table) == *self.after)
     }
 
@@ -153,19 +153,19 @@ impl Task<'_> {
         let has_types = self.table.columns.iter().any(|name| name.contains(':'));
 
         let mut changed = Vec::new();
-        for (nth, name) in self.after.columns.iter().enumerate() {
-            let old = self.before.columns.get(nth).map_or("", String::as_str);
+        for (index, name) in self.after.columns.iter().enumerate() {
+            let old = self.before.columns.get(index).map_or("", String::as_str);
             if old == name {
                 continue;
             }
-            let written = cells.get(nth).map_or("", |cell| cell.text(&source.text));
+            let old_text = cells.get(index).map_or("", |cell| cell.text(&source.text));
             // A renamed column keeps its type. A new one only gets a type if others have one.
-            let kind = match written.split_once(':') {
+            let kind = match old_text.split_once(':') {
                 Some((_, kind)) => format!(":{kind}"),
                 None if old.is_empty() && has_types => format!(":{}", self.kind(name)),
                 None => String::new(),
             };
-            changed.push((nth, format!("{name}{kind}")));
+            changed.push((index, format!("{name}{kind}")));
         }
         changed
     }
@@ -183,7 +183,7 @@ impl Task<'_> {
 
         let mut cells = Vec::new();
         for (column, text) in named {
-            cells.extend(self.after.position(&column).map(|nth| (nth, text)));
+            cells.extend(self.after.position(&column).map(|index| (index, text)));
         }
         cells.sort();
         cells
@@ -203,7 +203,7 @@ struct Content {
 
 impl Content {
     fn of(table: &Table) -> Content {
-        let file = &table.source.text;
+        let source_text = &table.source.text;
         let names = table
             .columns
             .iter()
@@ -214,7 +214,7 @@ impl Content {
             let cells = table.written(row.start);
             let mut texts: Vec<String> = cells
                 .iter()
-                .map(|cell| cell.text(file).to_string())
+                .map(|cell| cell.text(source_text).to_string())
                 .collect();
             // Markdown pads its cells with spaces.
             if table.separator == '|' {
@@ -248,17 +248,17 @@ impl Content {
                 after.hidden.remove(*row);
             }
             Change::Unhide { row } => *after.hidden.get_mut(*row)? = false,
-            Change::Insert { at, cells } => {
-                self.rows.get(..*at)?;
-                after.rows.insert(*at, Vec::new());
-                after.hidden.insert(*at, false);
+            Change::Insert { at: new_row, cells } => {
+                self.rows.get(..*new_row)?;
+                after.rows.insert(*new_row, Vec::new());
+                after.hidden.insert(*new_row, false);
                 for (column, text) in cells {
-                    after.write(*at, column, text)?;
+                    after.write(*new_row, column, text)?;
                 }
             }
             Change::Rename { column, name } => {
-                let nth = self.position(column)?;
-                after.columns[nth] = name.trim().to_lowercase();
+                let index = self.position(column)?;
+                after.columns[index] = name.trim().to_lowercase();
             }
         }
 
@@ -274,22 +274,22 @@ impl Content {
     fn write(&mut self, row: usize, column: &str, text: &str) -> Option<()> {
         // Rows may have cells to the right of the last named column. A new column goes after those.
         let n_cells = self.rows.iter().map(Vec::len).max().unwrap_or_default();
-        let nth = match self.position(column) {
-            Some(nth) => nth,
+        let index = match self.position(column) {
+            Some(index) => index,
             None if text.is_empty() => return Some(()),
             None => {
-                let nth = self.columns.len().max(n_cells);
-                self.columns.resize(nth, String::new());
+                let index = self.columns.len().max(n_cells);
+                self.columns.resize(index, String::new());
                 self.columns.push(column.trim().to_lowercase());
-                nth
+                index
             }
         };
 
         let cells = self.rows.get_mut(row)?;
-        if cells.len() <= nth {
-            cells.resize(nth + 1, String::new());
+        if cells.len() <= index {
+            cells.resize(index + 1, String::new());
         }
-        cells[nth] = text.to_string();
+        cells[index] = text.to_string();
         *cells = shortened(std::mem::take(cells));
         Some(())
     }
@@ -320,7 +320,9 @@ fn read(path: &str, bytes: &[u8], columns: &[Column]) -> Option<Table> {
 const LANGUAGE: &str = "en";
 
 fn is_workbook(path: &str) -> bool {
-    sheet::ENDINGS.iter().any(|ending| path.ends_with(ending))
+    sheet::ENDINGS
+        .iter()
+        .any(|extension| path.ends_with(extension))
 }
 
 fn not_there(path: &str) -> String {
@@ -345,12 +347,12 @@ fn check(before: &Content, after: &Content) -> Result<(), String> {
     if after.columns == before.columns {
         return Ok(());
     }
-    let again = after
+    let duplicate = after
         .columns
         .iter()
         .enumerate()
-        .find(|(nth, name)| !name.is_empty() && after.columns[..*nth].contains(name));
-    match again {
+        .find(|(index, name)| !name.is_empty() && after.columns[..*index].contains(name));
+    match duplicate {
         Some((_, name)) => Err(format!(
             "there is already a column `{name}`: choose another name"
         )),
@@ -380,11 +382,11 @@ fn wordings(change: &Change, table: &Table) -> Vec<Change> {
         return vec![exact];
     }
 
-    let in_one_line = with_texts(&exact, |text| text.replace('\n', "<br>").replace('\t', " "));
+    let single_line = with_texts(&exact, |text| text.replace('\n', "<br>").replace('\t', " "));
     if text::is_typed(table) {
-        vec![in_one_line, exact]
+        vec![single_line, exact]
     } else {
-        vec![exact, in_one_line]
+        vec![exact, single_line]
     }
 }
 
@@ -402,13 +404,13 @@ fn texts(change: &Change) -> impl Iterator<Item = &String> {
 }
 
 /// Returns a copy of `change` with `transform` applied to its cell texts.
-fn with_texts(change: &Change, write: impl Fn(&str) -> String) -> Change {
+fn with_texts(change: &Change, transform: impl Fn(&str) -> String) -> Change {
     let mut change = change.clone();
     match &mut change {
-        Change::Cell { text, .. } => *text = write(text),
+        Change::Cell { text, .. } => *text = transform(text),
         Change::Insert { cells, .. } => {
             for (_, text) in cells {
-                *text = write(text);
+                *text = transform(text);
             }
         }
         Change::Move { .. }
@@ -448,12 +450,12 @@ mod tests {
         }
     }
 
-    pub fn insert(at: usize, cells: &[(&str, &str)]) -> Change {
+    pub fn insert(index: usize, cells: &[(&str, &str)]) -> Change {
         let cells = cells
             .iter()
             .map(|(column, text)| (column.to_string(), text.to_string()));
         Change::Insert {
-            at,
+            at: index,
             cells: cells.collect(),
         }
     }
@@ -489,17 +491,17 @@ mod tests {
         path: &str,
         file: Vec<u8>,
         letters: &[&str],
-        is_same: impl Fn(&[u8], &[u8]),
+        assert_same: impl Fn(&[u8], &[u8]),
     ) {
-        let mut now = file;
+        let mut current = file;
         let mut undo = Vec::new();
         for _ in 0..4 {
-            let content = content(path, &now);
+            let content = content(path, &current);
             let change = random_change(seed, &content, letters);
-            match changed(path, &now, &COLUMNS, &change) {
+            match changed(path, &current, &COLUMNS, &change) {
                 Ok(after) => undo.push((
                     inverse(&change, &content),
-                    std::mem::replace(&mut now, after),
+                    std::mem::replace(&mut current, after),
                 )),
                 Err(error) => {
                     let is_expected = ["this is the only row", "a row without any text"];
@@ -510,9 +512,9 @@ mod tests {
         }
 
         while let Some((change, before)) = undo.pop() {
-            let undone = changed(path, &now, &COLUMNS, &change).expect("it was like that");
-            is_same(&undone, &before);
-            now = undone;
+            let undone = changed(path, &current, &COLUMNS, &change).expect("it was like that");
+            assert_same(&undone, &before);
+            current = undone;
         }
     }
 
@@ -546,8 +548,8 @@ mod tests {
     fn inverse(change: &Change, before: &Content) -> Change {
         match change.clone() {
             Change::Cell { row, column, .. } => {
-                let nth = before.position(&column).expect("it is there");
-                let text = before.rows[row].get(nth).cloned().unwrap_or_default();
+                let index = before.position(&column).expect("it is there");
+                let text = before.rows[row].get(index).cloned().unwrap_or_default();
                 Change::Cell { row, column, text }
             }
             Change::Move { row, to } => Change::Move { row: to, to: row },
@@ -558,7 +560,7 @@ mod tests {
                     cells: cells.collect(),
                 }
             }
-            Change::Insert { at, .. } => Change::Remove { row: at },
+            Change::Insert { at: new_row, .. } => Change::Remove { row: new_row },
             Change::Unhide { .. } => unreachable!("no row is hidden"),
             Change::Rename { column, name } => Change::Rename {
                 column: name,

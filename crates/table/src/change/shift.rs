@@ -76,13 +76,13 @@ impl Shift {
 
     /// Maps a range in the formula of a rule that applies to several cells, the first of which
     /// moves by `row_offset`. A row without `$` is relative to that cell, so it keeps its distance.
-    fn area_in_rule(self, area: Area, down: i64) -> Option<Area> {
+    fn area_in_rule(self, area: Area, row_offset: i64) -> Option<Area> {
         let rows = [area.first.row, area.last.row];
         if rows.iter().flatten().all(|row| row.is_absolute) {
             return self.area(area);
         }
 
-        let mut area = area.copied(down, 0);
+        let mut area = area.copied(row_offset, 0);
         let rows = [&mut area.first.row, &mut area.last.row];
         for row in rows.into_iter().flatten().filter(|row| row.is_absolute) {
             row.number = self.row(row.number).unwrap_or(row.number).min(ROWS_MAX);
@@ -95,7 +95,7 @@ impl Shift {
     fn references(self, text: &str) -> Option<String> {
         let references: Vec<String> = text
             .split(' ')
-            .filter_map(|one| self.reference(one))
+            .filter_map(|reference| self.reference(reference))
             .collect();
         (!references.is_empty()).then(|| references.join(" "))
     }
@@ -138,11 +138,11 @@ pub fn cells<'a, 'i>(row: Node<'a, 'i>) -> Vec<(u32, Node<'a, 'i>)> {
 /// # Errors
 ///
 /// If a merged cell spans some of the rows that a move reorders.
-pub fn sheet(text: &str, sheet: &str, shift: Shift) -> Result<String, String> {
-    let document = Document::parse(text).map_err(|error| error.to_string())?;
+pub fn sheet(sheet_xml: &str, sheet_name: &str, shift: Shift) -> Result<String, String> {
+    let document = Document::parse(sheet_xml).map_err(|error| error.to_string())?;
     let rows = rows(&document);
     let (Some((_, first)), Some((_, last))) = (rows.first(), rows.last()) else {
-        return Ok(text.to_string());
+        return Ok(sheet_xml.to_string());
     };
     let data = first.range().start..last.range().end;
     if is_covered(&document, shift) {
@@ -154,23 +154,25 @@ pub fn sheet(text: &str, sheet: &str, shift: Shift) -> Result<String, String> {
         if let Some(to) = shift.row(*number) {
             let mut edits: Edits = attribute(*row, "r", &to.to_string()).into_iter().collect();
             for cell in children(*row, "c") {
-                let column = cell.attribute("r").and_then(split).map(|place| place.0);
-                edits.extend(column.and_then(|it| attribute(cell, "r", &format!("{it}{to}"))));
+                let column = cell.attribute("r").and_then(split).map(|address| address.0);
+                edits.extend(
+                    column.and_then(|letters| attribute(cell, "r", &format!("{letters}{to}"))),
+                );
             }
-            moved.push((to, edited(text, row.range(), edits)));
+            moved.push((to, edited(sheet_xml, row.range(), edits)));
         }
     }
     if let Shift::Insert(new) | Shift::Append(new) = shift {
-        let tag = name(text, *first);
+        let tag = name(sheet_xml, *first);
         moved.push((new, format!("<{tag} r=\"{new}\"></{tag}>")));
     }
     moved.sort_by_key(|row| row.0);
 
-    let mut edits = references(&document, sheet, shift);
+    let mut edits = references(&document, sheet_name, shift);
     // The rows are replaced as a whole, and edits must not overlap.
     edits.retain(|(range, _)| !data.contains(&range.start));
     edits.push((data, moved.into_iter().map(|row| row.1).collect()));
-    Ok(edited(text, 0..text.len(), edits))
+    Ok(edited(sheet_xml, 0..sheet_xml.len(), edits))
 }
 
 /// Returns whether a move reorders rows that are part of a vertically merged cell.
@@ -193,51 +195,57 @@ fn is_covered(document: &Document<'_>, shift: Shift) -> bool {
 }
 
 /// Returns the tag name of an element as `xml` spells it, including its namespace prefix.
-pub fn name<'t>(text: &'t str, node: Node<'_, '_>) -> &'t str {
-    let tag = &text[node.range().start + 1..];
+pub fn name<'t>(xml: &'t str, node: Node<'_, '_>) -> &'t str {
+    let tag = &xml[node.range().start + 1..];
     tag.split([' ', '>', '/', '\t', '\r', '\n'])
         .next()
         .unwrap_or_default()
 }
 
 /// Applies `shift` to a part that belongs to the sheet, such as its comments or a table.
-pub fn part(text: &str, sheet: &str, shift: Shift) -> String {
-    let Ok(document) = Document::parse(text) else {
-        return text.to_string();
+pub fn part(part_xml: &str, sheet_name: &str, shift: Shift) -> String {
+    let Ok(document) = Document::parse(part_xml) else {
+        return part_xml.to_string();
     };
-    edited(text, 0..text.len(), references(&document, sheet, shift))
+    edited(
+        part_xml,
+        0..part_xml.len(),
+        references(&document, sheet_name, shift),
+    )
 }
 
 /// Applies `shift` to a part that refers to the sheet by name: a chart, or the workbook with its
 /// named ranges and print areas.
-pub fn other(text: &str, sheet: &str, shift: Shift) -> String {
-    let Ok(document) = Document::parse(text) else {
-        return text.to_string();
+pub fn other(part_xml: &str, sheet_name: &str, shift: Shift) -> String {
+    let Ok(document) = Document::parse(part_xml) else {
+        return part_xml.to_string();
     };
     let edits = document.descendants().filter_map(|node| {
         formula(node, |name, area| {
-            if name.is_some_and(|name| name.to_lowercase() == sheet.to_lowercase()) {
+            if name.is_some_and(|name| name.to_lowercase() == sheet_name.to_lowercase()) {
                 shift.area_in_rule(area, 0)
             } else {
                 Some(area)
             }
         })
     });
-    edited(text, 0..text.len(), edits.collect())
+    edited(part_xml, 0..part_xml.len(), edits.collect())
 }
 
 /// Returns the edits that update all references in the sheet or a related part. Elements that only
 /// refer to a removed row are removed too.
-fn references(document: &Document<'_>, sheet: &str, shift: Shift) -> Edits {
+fn references(document: &Document<'_>, sheet_name: &str, shift: Shift) -> Edits {
     let mut edits = Edits::new();
-    let mut gone = Vec::new();
+    let mut removed = Vec::new();
     for node in document.descendants() {
-        edits.extend(rule(node, sheet, shift));
+        edits.extend(rule(node, sheet_name, shift));
 
         let Some((range, old)) = cells_of(node) else {
             continue;
         };
-        let is_table = node.ancestors().any(|it| it.tag_name().name() == "table");
+        let is_table = node
+            .ancestors()
+            .any(|ancestor| ancestor.tag_name().name() == "table");
         let new = match (node.tag_name().name(), shift) {
             // The saved cursor position does not matter.
             ("selection", _) => continue,
@@ -252,12 +260,16 @@ fn references(document: &Document<'_>, sheet: &str, shift: Shift) -> Edits {
         match new {
             Some(new) if new != old => edits.push((range, new)),
             Some(_) => {}
-            None => gone.push(node),
+            None => removed.push(node),
         }
     }
 
-    let removals = xml::without(&gone);
-    edits.retain(|(range, _)| !removals.iter().any(|(gone, _)| gone.contains(&range.start)));
+    let removals = xml::without(&removed);
+    edits.retain(|(range, _)| {
+        !removals
+            .iter()
+            .any(|(removed, _)| removed.contains(&range.start))
+    });
     edits.extend(removals);
     edits
 }
@@ -265,8 +277,8 @@ fn references(document: &Document<'_>, sheet: &str, shift: Shift) -> Edits {
 /// Returns the range and the text of the references that an element applies to: `ref` for one,
 /// `sqref` for a list.
 fn cells_of<'a>(node: Node<'a, '_>) -> Option<(Range<usize>, &'a str)> {
-    if let Some(it) = node.attribute_node("ref").or(node.attribute_node("sqref")) {
-        return Some((it.range_value(), it.value()));
+    if let Some(attribute_node) = node.attribute_node("ref").or(node.attribute_node("sqref")) {
+        return Some((attribute_node.range_value(), attribute_node.value()));
     }
     // Newer kinds of rules store them in a child element instead.
     let text = children(node, "sqref").next()?.first_child()?;
@@ -274,14 +286,14 @@ fn cells_of<'a>(node: Node<'a, '_>) -> Option<(Range<usize>, &'a str)> {
 }
 
 /// Returns whether `row` is the only data row of the table that covers `table_range`.
-fn is_only_row(table: &str, row: u32) -> bool {
-    let rows = Area::parse(table).map(|area| area.rows());
+fn is_only_row(table_range: &str, row: u32) -> bool {
+    let rows = Area::parse(table_range).map(|area| area.rows());
     rows.is_some_and(|rows| *rows.end() == row && rows.end() - rows.start() <= 1)
 }
 
 /// Returns the edit that updates the formula of a conditional format or a validation, if `node` is
 /// one.
-fn rule(node: Node<'_, '_>, sheet: &str, shift: Shift) -> Option<(Range<usize>, String)> {
+fn rule(node: Node<'_, '_>, sheet_name: &str, shift: Shift) -> Option<(Range<usize>, String)> {
     let rows = |cells: &str| {
         let areas = cells.split(' ').filter_map(Area::parse);
         let rows = areas.map(|area| area.rows().into_inner());
@@ -295,7 +307,7 @@ fn rule(node: Node<'_, '_>, sheet: &str, shift: Shift) -> Option<(Range<usize>, 
             return Some(area);
         };
 
-        if name.is_some_and(|name| name.to_lowercase() != sheet.to_lowercase()) {
+        if name.is_some_and(|name| name.to_lowercase() != sheet_name.to_lowercase()) {
             Some(area)
         } else if top == bottom {
             shift.area(area)
@@ -309,16 +321,18 @@ fn rule(node: Node<'_, '_>, sheet: &str, shift: Shift) -> Option<(Range<usize>, 
 /// `map_range`, which also gets the range's sheet. A removed range becomes `#REF!`.
 fn formula(
     node: Node<'_, '_>,
-    moved: impl Fn(Option<&str>, Area) -> Option<Area>,
+    map_range: impl Fn(Option<&str>, Area) -> Option<Area>,
 ) -> Option<(Range<usize>, String)> {
     let is_formula = FORMULAS.contains(&node.tag_name().name());
-    let content = node.first_child().filter(|it| is_formula && it.is_text())?;
+    let content = node
+        .first_child()
+        .filter(|child| is_formula && child.is_text())?;
     let text = content.text()?;
 
     let mut edits = Edits::new();
     for reference in formula::references(text) {
         if let Reference::Cells { sheet, area, span } = reference {
-            match moved(sheet.as_deref(), area) {
+            match map_range(sheet.as_deref(), area) {
                 Some(new) if new == area => {}
                 Some(new) => edits.push((span, new.to_string())),
                 None => edits.push((span, "#REF!".to_string())),
@@ -334,13 +348,13 @@ fn formula(
 
 /// Applies `shift` to a VML drawing, which holds the pop-up boxes of comments. Its `<Row>` elements
 /// are 0-based.
-pub fn boxes(text: &str, shift: Shift) -> String {
-    let Ok(document) = Document::parse(text) else {
-        return text.to_string();
+pub fn boxes(vml: &str, shift: Shift) -> String {
+    let Ok(document) = Document::parse(vml) else {
+        return vml.to_string();
     };
 
     let mut edits = Edits::new();
-    let mut gone = Vec::new();
+    let mut removed = Vec::new();
     for node in document.descendants() {
         let is_row = node.tag_name().name() == "Row";
         let row = node.first_child().filter(|_| is_row);
@@ -351,9 +365,9 @@ pub fn boxes(text: &str, shift: Shift) -> String {
         match shift.row(number + 1) {
             Some(moved) => edits.push((row.range(), (moved - 1).to_string())),
             // Remove the whole shape, which is the parent of the `<ClientData>` around this row.
-            None => gone.extend(node.ancestors().nth(2)),
+            None => removed.extend(node.ancestors().nth(2)),
         }
     }
-    edits.extend(xml::without(&gone));
-    edited(text, 0..text.len(), edits)
+    edits.extend(xml::without(&removed));
+    edited(vml, 0..vml.len(), edits)
 }

@@ -33,12 +33,16 @@ enum More {
 
 /// Returns the changed table, or `None` if no encoding reads back as expected.
 pub fn written(task: &Task<'_>) -> Option<Vec<u8>> {
-    for more in [More::Nothing, More::Row, More::Column] {
+    for extra_cells in [More::Nothing, More::Row, More::Column] {
         for quotes in [Quotes::Usual, Quotes::Needed, Quotes::Always, Quotes::Never] {
-            let writer = Writer { task, quotes, more };
-            let written = writer.written()?;
-            if task.is_done(&written) {
-                return Some(written);
+            let writer = Writer {
+                task,
+                quotes,
+                more: extra_cells,
+            };
+            let new_bytes = writer.written()?;
+            if task.is_done(&new_bytes) {
+                return Some(new_bytes);
             }
         }
     }
@@ -74,7 +78,7 @@ impl Writer<'_> {
             Change::Move { row, to } => self.moved(*row, *to),
             Change::Remove { row } => Source::replaced(self.task.bytes, &[(self.line(*row), "")]),
             Change::Cell { row, .. } => self.edited(self.changed(*row), Some(*row)),
-            Change::Insert { at, .. } => self.edited(vec![self.inserted(*at)], None),
+            Change::Insert { at: new_row, .. } => self.edited(vec![self.inserted(*new_row)], None),
             Change::Unhide { .. } | Change::Rename { .. } => self.edited(Vec::new(), None),
         }
     }
@@ -102,7 +106,7 @@ impl Writer<'_> {
         let other = self.range(to);
 
         // The moved row's line ending switches sides, because the last row may not have one.
-        let parts = if row < to {
+        let segments = if row < to {
             let line_end = moved.end..moved.end + 1;
             [
                 Part::Old(0..moved.start),
@@ -121,7 +125,7 @@ impl Writer<'_> {
                 Part::Rest(moved.end),
             ]
         };
-        Source::composed(self.task.bytes, &parts)
+        Source::composed(self.task.bytes, &segments)
     }
 
     /// Returns the edits that write the changed cell into `row`.
@@ -131,9 +135,9 @@ impl Writer<'_> {
         let mut cells = self.task.cells();
 
         if self.more == More::Row {
-            for (nth, cell) in table.written(start).iter().enumerate() {
-                if cells.iter().all(|changed| changed.0 != nth) {
-                    cells.push((nth, cell.text(&table.source.text).to_string()));
+            for (column_index, cell) in table.written(start).iter().enumerate() {
+                if cells.iter().all(|changed| changed.0 != column_index) {
+                    cells.push((column_index, cell.text(&table.source.text).to_string()));
                 }
             }
             cells.sort();
@@ -146,7 +150,7 @@ impl Writer<'_> {
     fn edited(
         &self,
         mut edits: Vec<(Range<usize>, String)>,
-        row: Option<usize>,
+        edited_row: Option<usize>,
     ) -> Option<Vec<u8>> {
         let Task {
             table,
@@ -158,8 +162,8 @@ impl Writer<'_> {
 
         if self.more == More::Column && after.columns.len() > before.columns.len() {
             let last = after.columns.len() - 1;
-            for (nth, other) in table.rows.iter().enumerate() {
-                if Some(nth) != row && table.written(other.start).len() <= last {
+            for (index, other) in table.rows.iter().enumerate() {
+                if Some(index) != edited_row && table.written(other.start).len() <= last {
                     edits.extend(self.edits(other.start, &[(last, String::new())]));
                 }
             }
@@ -175,31 +179,31 @@ impl Writer<'_> {
 
     /// Returns the edits that write `texts`, sorted by column, into the row or header at offset
     /// `row_start`.
-    fn edits(&self, start: usize, texts: &[(usize, String)]) -> Vec<(Range<usize>, String)> {
+    fn edits(&self, row_start: usize, texts: &[(usize, String)]) -> Vec<(Range<usize>, String)> {
         let Task { table, .. } = self.task;
-        let cells = table.written(start);
+        let cells = table.written(row_start);
 
         let mut edits = Vec::new();
         let mut added = String::new();
         let mut n_cells = cells.len();
-        for (nth, text) in texts {
-            let written = self.cell(Some(start), *nth, text);
-            if let Some(cell) = cells.get(*nth) {
+        for (column_index, text) in texts {
+            let encoded = self.cell(Some(row_start), *column_index, text);
+            if let Some(cell) = cells.get(*column_index) {
                 // A Markdown row ends with `|`, which leaves an empty last cell. Filling that cell
                 // needs a new closing `|`.
                 let file = &table.source.text;
-                let is_after_line = table.separator == '|'
-                    && nth + 1 == cells.len()
+                let is_after_last_pipe = table.separator == '|'
+                    && column_index + 1 == cells.len()
                     && cells[0].is_blank(file)
                     && cell.is_blank(file);
-                let line = if is_after_line { "|" } else { "" };
-                edits.push((cell.range.clone(), written + line));
+                let closing_pipe = if is_after_last_pipe { "|" } else { "" };
+                edits.push((cell.range.clone(), encoded + closing_pipe));
             } else {
-                for _ in n_cells..=*nth {
+                for _ in n_cells..=*column_index {
                     added.push(table.separator);
                 }
-                added.push_str(&written);
-                n_cells = nth + 1;
+                added.push_str(&encoded);
+                n_cells = column_index + 1;
             }
         }
 
@@ -210,31 +214,34 @@ impl Writer<'_> {
     }
 
     /// Returns the edit that inserts the new row at `row_index`.
-    fn inserted(&self, at: usize) -> (Range<usize>, String) {
+    fn inserted(&self, row_index: usize) -> (Range<usize>, String) {
         let Task { table, after, .. } = self.task;
         let texts = self.task.cells();
 
         let n_cells = table.columns.len().max(after.columns.len());
         let mut cells = Vec::new();
-        for nth in 0..n_cells {
+        for column_index in 0..n_cells {
             let text = texts
                 .iter()
-                .find(|cell| cell.0 == nth)
+                .find(|cell| cell.0 == column_index)
                 .map_or("", |cell| &cell.1);
-            let is_named = after.columns.get(nth).is_some_and(|name| !name.is_empty());
-            let written = if is_named {
-                self.cell(None, nth, text)
+            let is_named = after
+                .columns
+                .get(column_index)
+                .is_some_and(|name| !name.is_empty());
+            let encoded = if is_named {
+                self.cell(None, column_index, text)
             } else {
                 String::new()
             };
-            cells.push(written);
+            cells.push(encoded);
         }
         let row = cells.join(&table.separator.to_string());
 
-        if let Some(next) = table.rows.get(at) {
+        if let Some(next) = table.rows.get(row_index) {
             return (next.start..next.start, row + "\n");
         }
-        let last = match at.checked_sub(1) {
+        let last = match row_index.checked_sub(1) {
             Some(last) => self.range(last).end,
             None => end(&table.written(table.start)),
         };
@@ -242,9 +249,11 @@ impl Writer<'_> {
     }
 
     /// Quotes and escapes `text` for a cell of the row at offset `row_start`, or of a new row.
-    fn cell(&self, start: Option<usize>, nth: usize, text: &str) -> String {
+    fn cell(&self, row_start: Option<usize>, column_index: usize, text: &str) -> String {
         let has_quotes = match self.quotes {
-            Quotes::Usual => self.needs_quotes(text) || self.is_usually_quoted(start, nth),
+            Quotes::Usual => {
+                self.needs_quotes(text) || self.is_usually_quoted(row_start, column_index)
+            }
             Quotes::Needed => text.contains([self.task.table.separator, '\n', '"']),
             Quotes::Always => true,
             Quotes::Never => false,
@@ -276,13 +285,15 @@ impl Writer<'_> {
 
     /// Returns whether a cell is quoted although it need not be. If it is empty or needs its
     /// quotes, the first other cell in its column decides.
-    fn is_usually_quoted(&self, start: Option<usize>, nth: usize) -> bool {
+    fn is_usually_quoted(&self, start: Option<usize>, column_index: usize) -> bool {
         let Task { table, .. } = self.task;
         let others = table.rows.iter().map(|row| row.start);
 
         for start in start.into_iter().chain(others) {
             let cells = table.written(start);
-            let Some(cell) = cells.get(nth) else { continue };
+            let Some(cell) = cells.get(column_index) else {
+                continue;
+            };
             let text = cell.text(&table.source.text);
             if !text.is_empty() && !self.needs_quotes(text) {
                 return is_quoted(table, cell);
@@ -459,11 +470,11 @@ mod tests {
     #[test]
     fn undone_changes_lead_back_to_the_same_table() {
         let seed = &mut 1;
-        for nth in 0..300 {
-            let (separator, line_end) = [("\t", "\r\n"), (",", "\n"), (";", "\n")][nth % 3];
+        for round in 0..300 {
+            let (separator, line_end) = [("\t", "\r\n"), (",", "\n"), (";", "\n")][round % 3];
             // Typed quotes may be encoded differently after an undo, so only the content is
             // compared.
-            let has_quotes = nth % 2 == 0;
+            let has_quotes = round % 2 == 0;
             let mut letters = vec!["a", "b c", "é", ",", ";"];
             letters.extend(["'", "=", "-"].into_iter().filter(|_| has_quotes));
             letters.extend(has_quotes.then_some("\""));

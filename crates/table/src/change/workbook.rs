@@ -55,19 +55,24 @@ pub fn written(task: &Task<'_>) -> Result<Option<Vec<u8>>, String> {
         check_text(&text)?;
     }
 
-    for kind in [Kind::Fitting, Kind::Text, Kind::Plain] {
+    for encoding in [Kind::Fitting, Kind::Text, Kind::Plain] {
         let Some(mut book) = Book::open(task.bytes) else {
             return Ok(None);
         };
-        let changed = book.change(task, kind)?;
-        let Some(written) = book.written().ok().filter(|written| task.is_done(written)) else {
+        let changed = book.change(task, encoding)?;
+        let Some(new_bytes) = book
+            .written()
+            .ok()
+            .filter(|new_bytes| task.is_done(new_bytes))
+        else {
             continue;
         };
 
-        let stale = Package::open(&written).and_then(|mut it| dependents::find(&mut it, changed));
+        let stale = Package::open(&new_bytes)
+            .and_then(|mut package| dependents::find(&mut package, changed));
         let Ok(stale) = stale else { return Ok(None) };
         if stale.is_empty() {
-            return Ok(Some(written));
+            return Ok(Some(new_bytes));
         }
         check_formulas(task, &book.name, &stale)?;
         book.drop_results(&stale);
@@ -78,8 +83,8 @@ pub fn written(task: &Task<'_>) -> Result<Option<Vec<u8>>, String> {
 
 /// Rejects a text that would make Excel repair the workbook.
 fn check_text(text: &str) -> Result<(), String> {
-    if let Some(letter) = text.chars().find(|letter| is_forbidden(*letter)) {
-        let code = u32::from(letter);
+    if let Some(ch) = text.chars().find(|ch| is_forbidden(*ch)) {
+        let code = u32::from(ch);
         return Err(format!(
             "a workbook cannot hold the invisible character U+{code:04X}: remove it from the text"
         ));
@@ -118,7 +123,10 @@ fn check_formulas(task: &Task<'_>, sheet: &str, stale: &[Formula]) -> Result<(),
             None => continue,
         };
         let read = Block::new(sheet, header.row + 1..=last, column..=column);
-        if let Some(formula) = stale.iter().find(|it| it.results.overlaps(&read)) {
+        if let Some(formula) = stale
+            .iter()
+            .find(|candidate| candidate.results.overlaps(&read))
+        {
             let name = cell_name(*formula.results.rows.start(), column);
             return Err(format!(
                 "the formula in {name} depends on this cell, and only your spreadsheet can \
@@ -152,8 +160,8 @@ impl<'b> Book<'b> {
         let sheets = excel::sheets(bytes, super::LANGUAGE).ok()?;
         let name = sheet::chosen(&sheets)?.name.clone();
         let mut package = Package::open(bytes).ok()?;
-        let nth = sheets.iter().position(|sheet| sheet.name == name)?;
-        let (_, path) = package.sheets().ok()?.into_iter().nth(nth)?;
+        let index = sheets.iter().position(|sheet| sheet.name == name)?;
+        let (_, path) = package.sheets().ok()?.into_iter().nth(index)?;
         Some(Book {
             package,
             name,
@@ -175,9 +183,9 @@ impl<'b> Book<'b> {
     }
 
     /// Transforms a part, if it exists. An unchanged part keeps its compressed bytes.
-    fn edit(&mut self, path: &str, change: impl FnOnce(&str) -> String) {
+    fn edit(&mut self, path: &str, transform: impl FnOnce(&str) -> String) {
         let Some(text) = self.text(path) else { return };
-        let new = change(&text);
+        let new = transform(&text);
         if new != text {
             self.set(path, new);
         }
@@ -201,7 +209,7 @@ impl<'b> Book<'b> {
     }
 
     /// Applies the change, and returns the cells whose values it may have changed.
-    fn change(&mut self, task: &Task<'_>, kind: Kind) -> Result<Vec<Block>, String> {
+    fn change(&mut self, task: &Task<'_>, encoding: Kind) -> Result<Vec<Block>, String> {
         let header = place(task, task.table.start);
         let rows: Vec<u32> = task
             .table
@@ -222,9 +230,9 @@ impl<'b> Book<'b> {
                 let (from, to) = (rows[*row], rows[*to]);
                 (from, Some(Shift::Move { from, to }))
             }
-            Change::Insert { at, .. } => {
+            Change::Insert { at: new_row, .. } => {
                 let last = rows.last().copied().unwrap_or(header.row + 1);
-                match rows.get(*at) {
+                match rows.get(*new_row) {
                     Some(new) => (*new, Some(Shift::Insert(*new))),
                     None => (last + 1, Some(Shift::Append(last + 1))),
                 }
@@ -237,18 +245,18 @@ impl<'b> Book<'b> {
         }
 
         let mut cells = Vec::new();
-        for (nth, text) in task.header() {
-            let cell = new_cell(header.row + 1, header, nth, text, false);
-            self.name_column(task, nth, &cell);
+        for (index, text) in task.header() {
+            let cell = new_cell(header.row + 1, header, index, text, false);
+            self.name_column(task, index, &cell);
             cells.push(cell);
         }
-        for (nth, text) in task.cells() {
-            let is_number = kind == Kind::Fitting
-                && task.kind(&task.after.columns[nth]) != "string"
+        for (index, text) in task.cells() {
+            let is_number = encoding == Kind::Fitting
+                && task.kind(&task.after.columns[index]) != "string"
                 && text.parse::<f64>().is_ok_and(f64::is_finite);
-            cells.push(new_cell(row, header, nth, text, is_number));
+            cells.push(new_cell(row, header, index, text, is_number));
         }
-        self.write(&cells, kind)?;
+        self.write(&cells, encoding)?;
 
         for NewCell { row, column, .. } in cells {
             changed.push(Block::new(&self.name, row..=row, column + 1..=column + 1));
@@ -257,10 +265,10 @@ impl<'b> Book<'b> {
     }
 
     /// Unhides a row that is hidden, filtered out, or has a height of 0.
-    fn unhide(&mut self, number: u32) {
+    fn unhide(&mut self, row_number: u32) {
         self.edit_xml(&self.path.clone(), |document| {
             let mut edits = Edits::new();
-            for (_, row) in excel::rows(document).iter().filter(|it| it.0 == number) {
+            for (_, row) in excel::rows(document).iter().filter(|it| it.0 == row_number) {
                 edits.extend(without_attribute(*row, "hidden"));
                 if row.attribute("ht").and_then(|it| it.parse().ok()) == Some(0.0) {
                     edits.extend(without_attribute(*row, "ht"));
@@ -314,13 +322,16 @@ impl<'b> Book<'b> {
     }
 
     /// Updates Excel's tables and filters after the header cell at `index` was renamed or added.
-    fn name_column(&mut self, task: &Task<'_>, nth: usize, new: &NewCell) {
+    fn name_column(&mut self, task: &Task<'_>, index: usize, header_cell: &NewCell) {
         let cells = task.table.written(task.table.start);
         let mut paths = self.parts(&["table"]);
-        if let Some(old) = cells.get(nth).map(|it| it.text(&task.table.source.text)) {
+        if let Some(old) = cells
+            .get(index)
+            .map(|cell| cell.text(&task.table.source.text))
+        {
             for path in paths {
                 self.edit(&path, |text| {
-                    excel_table::rename_column(text, old, &new.text)
+                    excel_table::rename_column(text, old, &header_cell.text)
                 });
             }
             return;
@@ -329,7 +340,12 @@ impl<'b> Book<'b> {
         paths.push(self.path.clone());
         for path in paths {
             self.edit(&path, |text| {
-                excel_table::add_column(text, new.row, new.column + 1, &new.text)
+                excel_table::add_column(
+                    text,
+                    header_cell.row,
+                    header_cell.column + 1,
+                    &header_cell.text,
+                )
             });
         }
     }
@@ -340,7 +356,7 @@ impl<'b> Book<'b> {
         let paths: BTreeSet<&String> = stale.iter().map(|formula| &formula.path).collect();
         for path in paths {
             let formulas = stale.iter().filter(|formula| formula.path == *path);
-            let places: BTreeSet<(u32, u32)> = formulas
+            let positions: BTreeSet<(u32, u32)> = formulas
                 .map(|it| (*it.results.rows.start(), *it.results.columns.start()))
                 .collect();
 
@@ -348,7 +364,7 @@ impl<'b> Book<'b> {
                 let mut edits = Edits::new();
                 for (number, row) in excel::rows(document) {
                     let cells = shift::cells(row).into_iter();
-                    for (_, cell) in cells.filter(|it| places.contains(&(number, it.0 + 1))) {
+                    for (_, cell) in cells.filter(|it| positions.contains(&(number, it.0 + 1))) {
                         // `<v>` is the cached value, and `t` is its type.
                         edits.extend(children(cell, "v").map(|it| (it.range(), String::new())));
                         edits.extend(without_attribute(cell, "t"));
@@ -364,7 +380,7 @@ impl<'b> Book<'b> {
     }
 
     /// Writes cells into existing rows.
-    fn write(&mut self, cells: &[NewCell], kind: Kind) -> Result<(), String> {
+    fn write(&mut self, cells: &[NewCell], encoding: Kind) -> Result<(), String> {
         let text = self.text(&self.path.clone()).unwrap_or_default();
         let Ok(document) = Document::parse(&text) else {
             return Ok(());
@@ -382,8 +398,8 @@ impl<'b> Book<'b> {
             .rows
             .iter()
             .filter(|row| cells.iter().any(|cell| cell.row == row.0));
-        let ends = rows.filter_map(|row| row.1.attribute_node("spans"));
-        edits.extend(ends.map(|end| (end.range(), String::new())));
+        let spans = rows.filter_map(|row| row.1.attribute_node("spans"));
+        edits.extend(spans.map(|attribute_node| (attribute_node.range(), String::new())));
 
         for cell in cells {
             if let Some(formula) = sheet.formula(cell) {
@@ -400,7 +416,7 @@ impl<'b> Book<'b> {
                 }
                 has_formula = true;
             }
-            edits.extend(sheet.edit(cell, kind));
+            edits.extend(sheet.edit(cell, encoding));
         }
 
         self.set(&self.path.clone(), edited(&text, 0..text.len(), edits));
@@ -427,8 +443,8 @@ impl<'b> Book<'b> {
     /// Serializes the workbook. Unchanged parts are copied without recompressing them.
     fn written(&mut self) -> ZipResult<Vec<u8>> {
         let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
-        for nth in 0..self.package.archive.len() {
-            let file = self.package.archive.by_index_raw(nth)?;
+        for index in 0..self.package.archive.len() {
+            let file = self.package.archive.by_index_raw(index)?;
             let path = file.name()?.into_owned();
             match self.changed.get(&path) {
                 None => archive.raw_copy_file(file)?,
@@ -444,8 +460,8 @@ impl<'b> Book<'b> {
 }
 
 /// Returns whether any cell of a sheet has a formula.
-fn has_formulas(sheet: &str) -> bool {
-    Document::parse(sheet).is_ok_and(|document| {
+fn has_formulas(sheet_xml: &str) -> bool {
+    Document::parse(sheet_xml).is_ok_and(|document| {
         let rows = excel::rows(&document).into_iter();
         let mut cells = rows.flat_map(|(_, row)| children(row, "c"));
         cells.any(|cell| children(cell, "f").next().is_some())
@@ -453,8 +469,8 @@ fn has_formulas(sheet: &str) -> bool {
 }
 
 /// Returns the edit that makes Excel recalculate all formulas when it opens the workbook.
-fn calculate_on_load(book: &Document<'_>) -> Option<(std::ops::Range<usize>, String)> {
-    let (text, root) = (book.input_text(), book.root_element());
+fn calculate_on_load(workbook: &Document<'_>) -> Option<(std::ops::Range<usize>, String)> {
+    let (text, root) = (workbook.input_text(), workbook.root_element());
     if let Some(settings) = children(root, "calcPr").next() {
         let end = settings.range().start + 1 + shift::name(text, settings).len();
         let added = (end..end, " fullCalcOnLoad=\"1\"".to_string());
@@ -462,7 +478,7 @@ fn calculate_on_load(book: &Document<'_>) -> Option<(std::ops::Range<usize>, Str
     }
 
     let mut parts = root.children();
-    let before = parts.rfind(|it| BEFORE_CALCULATION.contains(&it.tag_name().name()))?;
+    let before = parts.rfind(|node| BEFORE_CALCULATION.contains(&node.tag_name().name()))?;
     let prefix = shift::name(text, root).strip_suffix("workbook")?;
     let end = before.range().end;
     Some((end..end, format!("<{prefix}calcPr fullCalcOnLoad=\"1\"/>")))
@@ -474,10 +490,16 @@ fn place<'t>(task: &Task<'t>, start: usize) -> &'t SheetCell {
     &cells[cells.partition_point(|cell| cell.start < start)]
 }
 
-fn new_cell(row: u32, header: &SheetCell, nth: usize, text: String, is_number: bool) -> NewCell {
+fn new_cell(
+    row: u32,
+    header: &SheetCell,
+    column_index: usize,
+    text: String,
+    is_number: bool,
+) -> NewCell {
     NewCell {
         row,
-        column: header.column + u32::try_from(nth).expect("a sheet has fewer columns"),
+        column: header.column + u32::try_from(column_index).expect("a sheet has fewer columns"),
         text,
         is_number,
     }
@@ -511,32 +533,32 @@ impl<'a, 'i> SheetText<'a, 'i> {
     }
 
     /// Returns the edit that replaces the cell's element, or inserts one in column order.
-    fn edit(&self, cell: &NewCell, kind: Kind) -> Option<(std::ops::Range<usize>, String)> {
+    fn edit(&self, cell: &NewCell, encoding: Kind) -> Option<(std::ops::Range<usize>, String)> {
         let row = self.row(cell.row)?;
-        let written = self.written(cell, row, kind);
+        let cell_xml = self.written(cell, row, encoding);
         if let Some(old) = self.element(cell.row, cell.column) {
-            return Some((old.range(), written));
+            return Some((old.range(), cell_xml));
         }
 
         let cells = shift::cells(row);
         let next = cells.iter().find(|other| other.0 > cell.column);
         let end = row.range().start + self.text[row.range()].rfind("</")?;
-        let at = next.map_or(end, |next| next.1.range().start);
-        (!cell.text.is_empty()).then_some((at..at, written))
+        let offset = next.map_or(end, |next| next.1.range().start);
+        (!cell.text.is_empty()).then_some((offset..offset, cell_xml))
     }
 
     /// Serializes a cell as a `<c>` element, in which `r` is the address, `s` the style index and
     /// `t` the type.
-    fn written(&self, cell: &NewCell, row: Node<'_, '_>, kind: Kind) -> String {
+    fn written(&self, cell: &NewCell, row: Node<'_, '_>, encoding: Kind) -> String {
         // Some programs use a namespace prefix, as in `<x:row>`. New elements need the same one.
         let prefix = shift::name(self.text, row)
             .strip_suffix("row")
             .unwrap_or_default();
-        let name = cell_name(cell.row, cell.column + 1);
-        let style = self.style(cell).filter(|_| kind != Kind::Plain);
+        let address = cell_name(cell.row, cell.column + 1);
+        let style = self.style(cell).filter(|_| encoding != Kind::Plain);
         let style = style.map_or(String::new(), |style| format!(" s=\"{style}\""));
 
-        let start = format!("<{prefix}c r=\"{name}\"{style}");
+        let start = format!("<{prefix}c r=\"{address}\"{style}");
         let text = escaped_cell(&stored(&cell.text));
         if text.is_empty() {
             format!("{start}/>")
@@ -603,8 +625,8 @@ mod tests {
             "a", "b c", "<&>\"'", "é", " ", "\n", "1", "=", "'", "_x0041", "_x000D_",
         ];
         let seed = &mut 1;
-        for nth in 0..20 {
-            let mut file = SAVED[nth % 2].to_vec();
+        for round in 0..20 {
+            let mut file = SAVED[round % 2].to_vec();
             for row in 0..next(seed, 3) {
                 let text = format!("a{}", random_text(seed, &letters));
                 let change = insert(row, &[("title", &text)]);
@@ -629,8 +651,10 @@ mod tests {
         });
         let header: String = header.collect();
         let links = |links: &[(&str, &str)]| {
-            let links = links.iter().map(|(kind, target)| {
-                format!("<Relationship Id='{kind}' Type='{OFFICE}/{kind}' Target='{target}'/>")
+            let links = links.iter().map(|(encoding, target)| {
+                format!(
+                    "<Relationship Id='{encoding}' Type='{OFFICE}/{encoding}' Target='{target}'/>"
+                )
             });
             let links: String = links.collect();
             format!("<Relationships xmlns='{PACKAGE}'>{links}</Relationships>")
@@ -783,8 +807,8 @@ mod tests {
 
     #[test]
     fn a_text_takes_the_place_of_a_formula() {
-        let formula = |about| {
-            let row = row(2, "a").replace("<v>", &format!("<f{about}>1</f><v>"));
+        let formula = |attributes| {
+            let row = row(2, "a").replace("<v>", &format!("<f{attributes}>1</f><v>"));
             workbook(&(row + &self::row(3, "b")), "")
         };
         let change = cell(0, "title", "x");
@@ -796,8 +820,8 @@ mod tests {
         );
         assert!(!after(&file, &change, "xl/_rels/workbook.xml.rels").contains("calcChain"));
 
-        for (about, change) in [("", Change::Remove { row: 1 }), (" ref=\"A2:A3\"", change)] {
-            let error = changed("a.xlsx", &formula(about), &COLUMNS, &change);
+        for (attributes, change) in [("", Change::Remove { row: 1 }), (" ref=\"A2:A3\"", change)] {
+            let error = changed("a.xlsx", &formula(attributes), &COLUMNS, &change);
             let error = error.expect_err("only a spreadsheet can do this");
             assert!(error.contains("your spreadsheet"), "{error}");
         }

@@ -11,13 +11,13 @@ pub fn edited(xml: &str, range: Range<usize>, mut edits: Edits) -> String {
     edits.sort_by_key(|(range, _)| range.start);
 
     let mut text = String::new();
-    let mut next = range.start;
-    for (range, new) in edits {
-        text.push_str(&xml[next..range.start]);
-        text.push_str(&new);
-        next = range.end;
+    let mut offset = range.start;
+    for (range, replacement) in edits {
+        text.push_str(&xml[offset..range.start]);
+        text.push_str(&replacement);
+        offset = range.end;
     }
-    text + &xml[next..range.end]
+    text + &xml[offset..range.end]
 }
 
 /// Escapes text for element content or a double-quoted attribute.
@@ -35,14 +35,18 @@ pub fn escaped_cell(text: &str) -> String {
         [b'_', b'x', digits @ .., b'_'] => digits.iter().all(u8::is_ascii_hexdigit),
         _ => false,
     };
-    let mut written = String::with_capacity(text.len());
-    for (at, letter) in text.char_indices() {
-        if text.as_bytes().get(at..at + 7).is_some_and(is_escape) {
-            written.push_str("_x005F");
+    let mut encoded = String::with_capacity(text.len());
+    for (offset, ch) in text.char_indices() {
+        if text
+            .as_bytes()
+            .get(offset..offset + 7)
+            .is_some_and(is_escape)
+        {
+            encoded.push_str("_x005F");
         }
-        written.push(letter);
+        encoded.push(ch);
     }
-    escaped(&written)
+    escaped(&encoded)
 }
 
 /// Returns the edit that removes an attribute, or `None` if the element lacks it.
@@ -75,8 +79,8 @@ pub fn without(elements: &[Node<'_, '_>]) -> Edits {
         let parent = element.parent_element();
         let emptied = parent.filter(|parent| {
             let is_needed = parent.tag_name().name() == "commentList";
-            let mut inside = parent.children().filter(Node::is_element);
-            !is_needed && inside.all(|child| elements.contains(&child))
+            let mut siblings = parent.children().filter(Node::is_element);
+            !is_needed && siblings.all(|child| elements.contains(&child))
         });
         ranges.push(emptied.unwrap_or(*element).range());
     }
